@@ -1,4 +1,5 @@
-/* Copies beside the program are preferred, and only their variables are the bundle's own. */
+/* Tests that files bundled beside the program are preferred, and that only the environment
+ * variables that point to them count as the bundle's. */
 #include <stdio.h>
 #include <string.h>
 #include <sys/stat.h>

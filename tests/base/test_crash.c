@@ -59,7 +59,9 @@ static void check_crash(const char *path, enum way way, int number, const char *
     if (child == 0) {
         pthread_t thread;
         (void)setrlimit(RLIMIT_CORE, &(struct rlimit){1 << 16, 1 << 16});
-        (void)signal(SIGSEGV, SIG_DFL); /* A sanitizer must not report this one. */
+        /* Restore the default handler, so that a sanitizer does not report this deliberate
+         * crash. */
+        (void)signal(SIGSEGV, SIG_DFL);
         crash_watch(path);
         if ((way == WAY_OVERFLOW || way == WAY_HANG) &&
             crash_start_thread(&thread, crash, &way) == 0) {
@@ -71,7 +73,8 @@ static void check_crash(const char *path, enum way way, int number, const char *
         crash(&way);
     }
     if (waitpid(child, &status, WUNTRACED) == child && WIFSTOPPED(status)) {
-        /* After a stop, either thread could take a signal that is sent to the process. */
+        /* Signal the main thread itself, because after a stop either thread could take a signal
+         * that is sent to the process. */
         tgkill(child, child, SIGABRT);
         kill(child, SIGCONT);
         waitpid(child, &status, 0);

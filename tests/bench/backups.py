@@ -33,12 +33,12 @@ def measure(*command):
 
 
 def make_hub(ctl, db, megabytes):
-    """Returns the recovery code."""
+    """Sets up a hub database, pads it to about `megabytes`, and returns its recovery code."""
     said = subprocess.run([ctl, "setup", "--db", db, "--name", "bench", "--address",
                            "https://127.0.0.1:8443"], check=True, capture_output=True, text=True)
     with subprocess.Popen([ctl.with_name("yizhan-hub"), "--db", db, "--listen", "127.0.0.1:0"],
                           stdout=subprocess.PIPE, stderr=subprocess.DEVNULL) as hub:
-        hub.stdout.readline()  # It has made its keys when it says where it listens.
+        hub.stdout.readline()  # The hub has made its keys by the time it prints where it listens.
         hub.terminate()
     with contextlib.closing(sqlite3.connect(db)) as database, database:
         database.execute("CREATE TABLE padding (bytes BLOB)")

@@ -1,5 +1,5 @@
-/* How long kiosks wait for a sync (pacer.h) while staff do slow work at the same hub (beside.py).
- * Every fifth timed sync carries a visitor's request, which the hub must accept. */
+/* Measures how long kiosks wait for a sync (pacer.h) while staff do slow work at the same hub
+ * (beside.py). Every fifth timed sync carries a visitor's request, which the hub must accept. */
 #include <signal.h>
 #include <stdlib.h>
 
@@ -20,7 +20,8 @@ constexpr int SYNCS_PER_OP = 5;
 static const char *const phase_names[] = {"alone", "a year's PDFs", "an import", "the census",
                                           "a name search"};
 
-/* The last year of a station. Half of the kiosks are its own, and so fetch what is imported. */
+/* Creates a hub database with one year of a station's history. Half of the kiosks belong to that
+ * station, and so download the rows that the benchmark imports for it. */
 void beside_make_year(const char *folder, const char *content, struct world *world)
 {
     if (!pacer_run_script(
@@ -52,7 +53,8 @@ void beside_make_year(const char *folder, const char *content, struct world *wor
     life_end(life);
 }
 
-/* Only the kiosks with odd numbers belong to the station that takes the request. */
+/* Returns whether timed sync number `i` carries a visitor's request. Only odd ones can, because
+ * only the kiosks with odd numbers belong to the station that takes such requests. */
 bool beside_has_op(size_t i)
 {
     return i % 2 == 1 && i / 2 % SYNCS_PER_OP < 2;

@@ -68,7 +68,8 @@ def import_register(head, db):
 
 
 def await_census(db):
-    """The hub counts by itself, two minutes after the last resident was imported."""
+    """Waits for the hub's statistics of residents (the census), which it computes by itself two
+    minutes after the last resident was imported."""
     counted = ("SELECT entered = (SELECT count(*) FROM resident WHERE station = 'demo')"
                " FROM census_note WHERE station = 'demo'")
     at = read_number(db, "SELECT CAST(value AS INTEGER) FROM meta WHERE key = 'census_at'")

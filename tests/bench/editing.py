@@ -31,14 +31,16 @@ ERRANDS = (100, 1000)
 
 
 def make_photograph(seed, width=1280, height=960):
-    """Returns a PNG of slopes of colour with grain, which is as hard to pack as a photograph."""
+    """Returns a PNG of colour gradients with noise, which is as hard to compress as a
+    photograph."""
     def chunk(body):
         return struct.pack(">I", len(body) - 4) + body + struct.pack(">I", zlib.crc32(body))
     chance, faint = random.Random(seed), bytes(value % 24 for value in range(256))
     slope = bytes(abs(x // 3 * (1 + x % 3) // 4 % 440 - 220) for x in range(3 * (width + height)))
     rows = []
     for y in range(height):
-        # No byte's sum overflows, so two long numbers can stand for the two rows.
+        # Add the two rows as big integers, which is fast. That is safe because no byte's sum
+        # overflows.
         row = sum(int.from_bytes(part, "big") for part in (
             slope[3 * y:3 * (y + width)], chance.randbytes(3 * width).translate(faint)))
         rows.append(row.to_bytes(1 + 3 * width, "big"))
@@ -54,7 +56,8 @@ def publish_photograph(client, event):
 
 
 def preview(client, event, rounds, timed):
-    """Does what preview.js does after a pause in typing. Returns the last picture."""
+    """Requests the editor's live preview of an event `rounds` times, as preview.js does after a
+    pause in typing. Returns the last preview picture."""
     page = client.get("/counter/content/series/edit/" + event)
     follow = html.unescape(re.search(r'data-follow="([^"]+)"', text(page))[1])
     for number in range(rounds):
@@ -73,7 +76,8 @@ def take_back_last(client, station):
 
 
 def take_back_errands(client, station, count, timed):
-    """Loads a list of errands, moves them all to another street, and takes that back."""
+    """Imports `count` entries of the guide to official errands, imports them again with another
+    street in their addresses, and times undoing that second import."""
     guide, table = Guide(None, client, station), make_list(count)
     guide.load(table)
     guide.load(table.replace("青禾路".encode(), "白杨路".encode()))
@@ -86,7 +90,8 @@ class EditingBench(StageTest):
     rounds = 30
 
     def read_processor_ms(self):
-        """The time of ended programs is known only in ticks, so the mean of the rounds is used."""
+        """Returns the CPU time in ms of the hub and its ended children. It is known only in clock
+        ticks, so the caller uses the mean of the rounds."""
         folder = pathlib.Path(f"/proc/{self.own.hub.process.pid}")
         ticks = sum(map(int, (folder / "stat").read_text().rpartition(")")[2].split()[11:15]))
         return 1000 * ticks / os.sysconf("SC_CLK_TCK")

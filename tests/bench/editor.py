@@ -49,7 +49,8 @@ class EditorBench(MemberTest):
                   f" {statistics.median(processor):9.0f}  {name}")
 
     def time_requests(self, hub, client, counts_steps):
-        """From now on, each request of the client is timed, also each step of a redirect."""
+        """Wraps the client so that each of its later HTTP requests is timed, including each request
+        of a redirect chain."""
         exchange, steps = client.exchange, []
 
         def exchange_timed(method, path, *more):

@@ -47,7 +47,8 @@ class Centre:
         self.times[step].append(read_processor_ms(process, threads) - began)
 
     def touch(self, step, target):
-        """Only the thread that draws counts, from the touch until it rests."""
+        """Measures the CPU time that the kiosk's drawing thread uses for one tap on `target`, from
+        the touch until it is idle. `step` is the name to record it under."""
         node, process = self.kiosk.settled().node(target), self.kiosk.process
         wait_for_rest(self.kiosk)
         with self.timed(step, process, str(process.pid)):

@@ -32,7 +32,8 @@ from system.upgrade.users import expect, find_content, publish, submit
 
 ROUNDS = int(sys.argv.pop(1)) if len(sys.argv) > 1 else 5
 SCALES = (1, 10)
-# At the usual size. Every request has a reply that its resident has not read.
+# How many of each thing the station has at scale 1. Every request has a staff reply that its
+# resident has not read.
 EVENTS, PLACES, WAITING, REQUESTS, ERRANDS, ANSWERS = 4, 30, 3, 12, 70, 12
 RUSH_MAX = 150
 
@@ -48,7 +49,7 @@ class Centre:
         self.hub.options = ["--phones", "on", *hall_television.make_options()]
         self.hub.public_url = "https://yizhan.example"
         self.hub.start()
-        self.own.start_kiosk().stop()  # Without one, phones can send nothing.
+        self.own.start_kiosk().stop()  # Phones can send nothing to a station that has no kiosk.
         self.accounts = {name: self.hub.ctl("staff", "add", "--id", name, "--name", name, "--role",
                                             "head", "--station", self.id) for name in ("ma", "he")}
         self.colleagues = {name: Client(self.hub.port) for name in self.accounts}
@@ -71,7 +72,7 @@ class Centre:
         self.times[step].append((self.read_processor_ms() - began) / count)
 
     def time(self, step, action, *arguments, says="<main"):
-        """The action returns a page, which must have these words."""
+        """Times the action, and checks that the page that it returns contains `says`."""
         with self.timed(step):
             page = action(*arguments)
         assert page.status == 200 and says.encode() in page.body, (step, page.body[-3000:].decode())
@@ -123,7 +124,8 @@ class Centre:
                   f"{min(seconds):.2f} s, {phones / max(seconds):.1f} forms a second.")
 
     def file(self):
-        """Gives each question its first answer, and returns the ticket's page."""
+        """Submits a property request as from a resident's phone, choosing the first option of each
+        question, and returns the ticket's page."""
         path = f"/R/{self.id}/{self.id}-property"
         form, = (form for form in self.phone.get(path).forms if "f.consent" in form.fields)
         values = {**form.shown, "phone": next(self.numbers), "f.name": "王", "f.consent": 1}
@@ -184,7 +186,9 @@ class Centre:
         self.time("desk: joining the waiting list", submit, self.manager, page, 'name="phone"',
                   {"phone": str(next(self.numbers)), "f.name": "李"}, says="候补")
         page = self.desk("a session's bookings", "/participants/" + self.session, "1380037")
-        links = [link for link in page.links if "?cancel=" in link]  # Only a long list has them.
+        # A long list of bookings links to a separate page for cancelling, while a short one has the
+        # cancel forms in it.
+        links = [link for link in page.links if "?cancel=" in link]
         page = self.manager.get(links[0]) if links else page
         self.time("desk: cancelling one, so that the next moves up", submit, self.manager, page,
                   'action="/counter/cancel"', says='id="moved-up"')
@@ -247,7 +251,8 @@ class HubBench(StageTest):
             self.take_turns(*steps)
 
     def print_table(self):
-        """After a failure, it has the steps before that."""
+        """Prints the CPU time and page size of each measured action at both scales. After a
+        failure, only the actions that ran before it are listed."""
         print("\n  usual  tenfold  ratio (processor ms)  usual  tenfold (kB)")
         for step in sorted(self.centres[-1].times, key=lambda step: step.split(":")[0]):
             few, many = (statistics.median(centre.times[step]) for centre in self.centres)
@@ -259,7 +264,8 @@ class HubBench(StageTest):
         self.addCleanup(self.print_table)
         self.take_turns(Centre.load_offers, Centre.add_events, Centre.add_errands, Centre.rush,
                         Centre.add_answers, Centre.add_requests)
-        self.stage.clocks.pass_s(25 * 3600)  # The unread replies now need a call.
+        # After a day, staff are asked to phone the residents who have not read their replies.
+        self.stage.clocks.pass_s(25 * 3600)
         self.take_turns(Centre.sign_in, office_work.record_sessions)
         self.repeat(Centre.read_on_phone, Centre.read_at_desk, Centre.book_and_cancel, Centre.tell,
                     Centre.raise_alarm, Centre.hand_over)

@@ -1,4 +1,5 @@
-/* How long kiosks wait for a sync (pacer.h) while the residents' pages are flooded (flood.py). */
+/* Measures how long kiosks wait for a sync (pacer.h) while the hub's pages for residents are
+ * flooded with HTTP requests (flood.py). */
 #include <signal.h>
 #include <stdlib.h>
 #include <string.h>
@@ -18,7 +19,8 @@
 static const char *const phase_names[] = {"alone", "ticket pages", "forged codes", "actions",
                                           "photos"};
 
-/* One line for each request of the year: the address of its page. */
+/* Writes to `path` the URL of the ticket page of each request in the simulated year, one per
+ * line. */
 static void write_addresses(const struct world *world, const char *path)
 {
     struct store_options options = {

@@ -21,7 +21,8 @@ HERE = os.path.dirname(os.path.abspath(__file__))
 BUDGET = os.path.join(HERE, "instructions.json")
 RELEASES = os.path.join(HERE, "releases.json")
 FIRST_SCREEN = "start, up to the first screen"
-# Three per cent more before the first screen cost about a millisecond.
+# The first screen's margin is tight, because three per cent more instructions there cost about a
+# millisecond.
 MARGIN, FIRST_SCREEN_MARGIN = 0.15, 0.03
 SKIPPED = 77
 TAPS = 3
@@ -34,12 +35,14 @@ TUNABLES = ":".join((
     "glibc.cpu.x86_non_temporal_threshold=0x1000000",
     "glibc.cpu.x86_rep_movsb_threshold=0x1000000",
     "glibc.cpu.x86_rep_stosb_threshold=0x1000000"))
-# At each of these, callgrind writes what the thread has done since its previous mark.
+# The marks: function entries and exits at which callgrind dumps the count of instructions that the
+# thread has run since its previous dump.
 SHOWN, PREPARED, TOUCHED = "after=render_show", "after=render_prepare", "before=touch_take"
 SEARCH_READY = "after=links_make"
-# Other threads open these during the start.
+# These two functions run on other threads during the start.
 OPENED = ("after=open_home", "after=open_fonts")
-# The main thread may share these with a second one. Both count, however they divide the work.
+# The main thread may share the work of these two drawing functions with a second thread. The
+# instructions of both threads are counted, however they divide the work.
 SHARED = ("after=draw_missing", "after=paint_bands")
 
 
@@ -54,7 +57,8 @@ class Counter:
                                                         *OPENED, *SHARED))]
 
     def parts(self):
-        """The mark and the instructions of each finished file, in order."""
+        """Returns (trigger, instruction count) for each complete dump file of callgrind, in order.
+        The trigger, or mark, is the function entry or exit that caused the dump."""
         found = []
         for path in glob.glob(self.prefix + ".*-*"):
             with open(path, encoding="utf-8", errors="replace") as file:
@@ -65,8 +69,8 @@ class Counter:
         return [(mark, count) for _, mark, count in sorted(found)]
 
     def after_touch(self, first, last_mark, times=1):
-        """Waits for a touch in the parts from `first` on, and counts from it until that mark has
-        come so many times."""
+        """Waits until callgrind's dumps from index `first` on show a touch and then `times` dumps
+        triggered by `last_mark`. Returns the instructions from the touch to the last of those."""
         def count():
             parts = self.parts()[first:]
             marks = [mark for mark, _ in parts]
@@ -87,7 +91,8 @@ def count_start(counter):
 
 
 def count_tap(kiosk, counter):
-    """Taps the back button of a list. A tile would be read aloud if it were held for long."""
+    """Counts the instructions of pressing and of releasing the back button of a list. A tile is not
+    used, because it would be read aloud if it were held for long."""
     kiosk.tap("menu.book")
     press, release = count_answer(kiosk, counter, "nav.back", PREPARED)
     if kiosk.settled().screen != "home":
@@ -96,7 +101,8 @@ def count_tap(kiosk, counter):
 
 
 def count_answer(kiosk, counter, target, press_mark):
-    """Returns the instructions of a press up to that mark, and of its release."""
+    """Presses and releases `target`. Returns the instructions from the press to the callgrind dump
+    `press_mark`, and from the release until the next frame is shown."""
     node = kiosk.settled().node(target)
     first = len(counter.parts())
     kiosk.display.hand.press(*node.centre)
@@ -107,13 +113,16 @@ def count_answer(kiosk, counter, target, press_mark):
 
 
 def begin_minute(kiosk):
-    """The clock on the screen turns at the next touch, and then not for a minute."""
+    """Sets the clock to a full minute, so that the displayed time changes at the next touch and
+    then stays for a minute."""
     clocks = kiosk.stage.clocks
     clocks.set(clocks.now().replace(second=0, microsecond=0) + datetime.timedelta(minutes=1))
 
 
 def count_first_times(kiosk, counter):
-    """The search is in English, because Valgrind would take a minute to open the pinyin model."""
+    """Counts the instructions of actions that the kiosk does for the first time, such as showing
+    large text and searching. The search is in English, because Valgrind would take a minute to open
+    the pinyin model."""
     begin_minute(kiosk)
     for target in ("menu.book", "nav.back"):
         kiosk.tap(target)
@@ -138,14 +147,15 @@ def measure():
         stage.clocks.set(MORNING)
         kiosk.start().settled()
         counts = count_start(counter)
-        # The least counts, because the clock on the screen may turn during one tap.
+        # Take the lowest count, because the clock on the screen may change during one of the taps.
         taps = [count_tap(kiosk, counter) for _ in range(TAPS)]
         return {**counts, **{name: min(tap[name] for tap in taps) for name in taps[0]},
                 **count_first_times(kiosk, counter)}
 
 
 def describe_drift(system, name, count):
-    """Compares a count with that of the release that needed the fewest instructions."""
+    """Returns a text that compares an instruction count with that of the release that needed the
+    fewest, or "" if no release has recorded this count."""
     with open(RELEASES, encoding="utf-8") as file:
         earlier = [(budgets[system][name], version) for version, budgets in json.load(file).items()
                    if name in budgets.get(system, {})]
@@ -160,7 +170,8 @@ def compare(system, counts, recorded):
     is_within = True
     for name, count in counts.items():
         change = count / recorded[name] - 1
-        # A count that has halved no longer measures the same thing, or leaves too much room.
+        # A count that has halved fails too: either it no longer measures the same thing, or its
+        # budget is too loose.
         margin = FIRST_SCREEN_MARGIN if name == FIRST_SCREEN else MARGIN
         verdict = "TOO MANY" if change > margin else "TOO FEW" if change < -0.5 else "ok"
         print(f"{name:30} {count:12,} of {recorded[name]:12,} {change:+7.1%}  {verdict:8}",

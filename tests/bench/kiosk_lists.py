@@ -29,8 +29,9 @@ from stage import Stage
 ERRANDS, BOOKINGS, CARD_REQUESTS, EVENTS = 70, 20, 3, 4
 AFTERNOON = MORNING.replace(hour=15)
 SESSION = "pictured0.2027-01-12"
-QUERY = "butie"  # is in the names of a fifth of the errands
-# One session has three places at each of 12 times, or of 120.
+# this pinyin matches the names of a fifth of the entries in the guide to official errands
+QUERY = "butie"
+# An event whose session is divided into 12 or 120 appointment times, with three places each.
 SERIES = """series:
   - id: turns
     category: clinic
@@ -114,7 +115,8 @@ class Centre(Visitors):
 
     @contextlib.contextmanager
     def timed(self, step: str) -> Iterator[None]:
-        """Counts until the kiosk rests, so the hub's answer is included."""
+        """Records the CPU time that kiosk and hub use for the block. It waits until the kiosk is
+        idle, so handling the hub's response is included."""
         hub = self.own.hub.process.pid
         kiosk_ms, hub_ms = wait_for_rest(self.kiosk)[1], read_cpu_ms(hub)[1]
         yield

@@ -32,8 +32,8 @@ def read_processor_ms(kiosk: Kiosk, threads: str) -> float:
 
 
 def open_hub(stage: Stage, size: int) -> tuple[stations.Station, list[str]]:
-    """Returns the first rest stop, and the ids of the further stations: a centre, a point, a rest
-    stop, and so on."""
+    """Starts a hub with `size` stations. Returns the first, a rest stop, and the ids of the others,
+    which are in turn a centre, a service point and a rest stop."""
     own = stations.start(stage, stations.REST_STOP)
     others = []
     for number in range(size - 1):

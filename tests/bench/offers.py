@@ -42,7 +42,8 @@ def write_events(folder: pathlib.Path, count: int, has_photos: bool = True, **mo
 
 
 def write_offers(folder: pathlib.Path, scale: int) -> None:
-    """Adds notices and hand-outs, of which a new centre has none."""
+    """Adds notices and free supplies to a station's content files, because a newly set up centre
+    has none."""
     content = {
         "notices": [{"id": f"water{number}", "kind": "news", "title": f"{number + 1} 栋上午停水",
                      "body": "清洗水箱，8 点到 12 点停水。请提前存水。驿站有热水，欢迎来接。",

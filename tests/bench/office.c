@@ -1,5 +1,6 @@
-/* The staff web page of a street (street.h) with hundreds of open pages: how long pages and
- * searches take (office.py), how long kiosks wait meanwhile (pacer.h), and the hub's memory. */
+/* Benchmarks the staff web page of a whole street's hub (street.h) while hundreds of browser pages
+ * are open: how long pages and searches take (office.py), how long kiosks wait meanwhile (pacer.h),
+ * and the hub's memory. */
 #include <errno.h>
 #include <signal.h>
 #include <stdlib.h>
@@ -21,17 +22,19 @@
 #include "server.h"
 #include "street.h"
 
-/* SYNCS_PER_OP has no factor in common with the number of stations, so that they take turns. */
+/* SYNCS_PER_OP has no factor in common with the number of stations, so that the stations take turns
+ * to send ops. */
 constexpr int SYNCS_PER_OP = 49;
 constexpr int MEMORY_MB_MOST = 500;
 constexpr int LOGINS_MOST = 700;
-/* Further logins at the demo station, whose pages are opened last to be refreshed by one op. */
+/* The number of extra logins at the demo station. Their pages are opened last, to measure one op
+ * refreshing them all. */
 constexpr int CROWD = 200;
 
 static const char *const phase_names[] = {"no open pages", "open pages and clicks",
                                           "open pages and searches"};
 
-/* The members whose clicks are timed. office.py knows them by their ids. */
+/* The staff members whose clicks are timed. office.py knows them by their ids. */
 static const struct member probes[] = {
     {.id = "head", .station = "demo", .role = MEMBER_HEAD},
     {.id = "officer", .station = "demo", .role = MEMBER_OFFICER},
@@ -63,7 +66,8 @@ static const char *path_of(struct office *office, const char *name)
     return arena_printf(&office->arena, "%s/%s", office->folder, name);
 }
 
-/* The file `made` tells a whole database from one whose making was interrupted. */
+/* Makes the database unless it exists. The file `made` marks it as complete, in case making it was
+ * interrupted. */
 static void make_database(struct office *office)
 {
     struct street_size size = {read_size("YIZHAN_BENCH_OPS", 1000000, 1000, 10000000),
@@ -86,7 +90,8 @@ static void make_database(struct office *office)
     bench_say("office: the database was made in %.0f s", seconds_now() - since);
 }
 
-/* The history is lived with the usual content. Ten times as much is then published. */
+/* Publishes ten times as much content. The history before it was generated with the usual
+ * content. */
 static void multiply_content(struct office *office)
 {
     const char *ctl = BENCH_PROGRAMS "/yizhanctl";
@@ -97,8 +102,8 @@ static void multiply_content(struct office *office)
     }
 }
 
-/* Signing in takes a quarter of a second on purpose. So the logins are stored as those of a hub
- * that was restarted, and their cookies go into the file `logins`. */
+/* Stores the logins directly in the database, as a restarted hub would find them, and writes their
+ * cookies to the file `logins`. A real sign-in takes a quarter of a second on purpose. */
 static void sign_in_all(struct office *office, struct hub_data *data)
 {
     static const enum member_role roles[] = {MEMBER_HEAD, MEMBER_GREETER, MEMBER_GREETER};
@@ -217,8 +222,8 @@ static bool has_op(size_t i)
     return i % SYNCS_PER_OP == 0;
 }
 
-/* After new content or a migration, the hub rebuilds its indexes in the steps that no kiosk needs.
- */
+/* Waits until the hub stops using the processor. After new content or a migration, it rebuilds its
+ * indexes in the background. */
 static void wait_until_idle(pid_t pid)
 {
     constexpr int STEP_S = 2;
@@ -271,7 +276,8 @@ static void measure(struct office *office, const char *db)
     json_object_set_new(office->figures, "peak_mb", json_real(peak_mb));
 }
 
-/* A copy is migrated, so that a kept database stays on SQLite. */
+/* Repeats the measurements on PostgreSQL. A copy of the database is migrated, so that one kept for
+ * later runs stays on SQLite. */
 static void measure_on_postgres(struct office *office)
 {
     char folder[BENCH_PATH_SIZE], path[BENCH_PATH_SIZE + 16];

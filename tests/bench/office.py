@@ -31,8 +31,9 @@ import yaml
 from bench import editing
 from plain_client import Client, widen_content
 
-# To time another page, add a row: its address after /counter, and the members who open it (see
-# `probes` in office.c). A name in braces is one of SAMPLES, and changes with every request.
+# The staff pages to time. Each row has a URL path after /counter, and the staff accounts that open
+# it (see `probes` in office.c). A name in braces is a key of SAMPLES, and is replaced by another of
+# its ids in every HTTP request.
 PAGES = (
     ("", "head officer street"),
     ("/requests", "head street"),
@@ -53,7 +54,8 @@ PAGES = (
     ("/ledger/people/person/{resident}", "head"),
     ("/ledger/care/files", "head"),
 )
-# The same for the content editor, whose limit is higher.
+# The pages of the content editor, in the same format as PAGES. They are allowed a longer response
+# time.
 EDITOR_PAGES = (
     ("/content", "head"),
     ("/content/series", "head"),
@@ -62,7 +64,8 @@ EDITOR_PAGES = (
     ("/content/service", "head"),
     ("/content/request/edit/home-repair", "head"),
 )
-# Words for the register's own filter, and whether they find somebody.
+# Search terms for the filter on the register of residents, each with whether it should find
+# somebody.
 REGISTER_WORDS = (("0042", True), ("没有这个人", False))
 SAMPLES = {
     "request": "SELECT ticket FROM request WHERE kiosk LIKE 'demo-%' ORDER BY op DESC LIMIT 500",
@@ -71,7 +74,8 @@ SAMPLES = {
     "untaken": "SELECT ticket FROM request WHERE kiosk LIKE 'demo-%' AND state = 'filed'"
                " ORDER BY op DESC LIMIT 20",
 }
-# Each row has the query, the member and the expected kind of result. street.c makes these people.
+# Each row has a search query, the staff accounts that search for it, and the expected kind of
+# result. street.c creates the residents that are searched for.
 SEARCHES = (
     ("王伟伟", "head street", "residents"),
     ("王", "head", "residents"),
@@ -84,7 +88,7 @@ SEARCHES = (
     ("wangweiwei", "head", "residents"),
     ("meiyouzhegeren", "street", None),
 )
-# The pages that the other members keep open.
+# The pages that the staff accounts which are not being timed keep open.
 OPEN_PAGES = ("", "", "/requests", "/guests")
 
 PAGE_MS, SEARCH_MS, EDITOR_MS = 50, 200, 200
@@ -93,7 +97,8 @@ LAST_PAGE_MS, OPS_TO_CROWD, FEW_PAGES = 500, 5, 20
 ONLY = re.compile(os.environ.get("YIZHAN_BENCH_ONLY", ""))
 PULSE_S, STILL_S = 1, 60  # as in src/hub/web/shell/live.js
 STATIONS = 30
-# The sections of the demo station that grow over the years, and how often each object is there.
+# The content sections of the demo station that grow over the years. The benchmark has TIMES as many
+# objects in each as the example does.
 GROWING = ("series", "rooms", "services", "requests", "notices", "pages", "lendables", "supplies")
 TIMES = 10
 
@@ -145,7 +150,7 @@ def write_content(source, target):
 
 
 def add_photographs(folder):
-    """Each copy of the calligraphy class gets a photograph of its own."""
+    """Gives each copy of the calligraphy class in the content folder a photograph of its own."""
     photos = ["photos:"]
     for nth in range(TIMES):
         pathlib.Path(folder, f"demo/class-{nth}.png").write_bytes(editing.make_photograph(nth))
@@ -159,7 +164,7 @@ def add_photographs(folder):
 
 
 def copy_node(node):
-    """copy.deepcopy takes many times as long."""
+    """Copies a YAML node. copy.deepcopy takes many times as long."""
     if isinstance(node, yaml.ScalarNode):
         return yaml.ScalarNode(node.tag, node.value, style=node.style)
     children = [tuple(map(copy_node, one)) if isinstance(one, tuple) else copy_node(one)
@@ -168,7 +173,8 @@ def copy_node(node):
 
 
 def copy_object(node, nth):
-    """A copy has its own id and stock group, and leaves the room to the original."""
+    """Copies a content object. The copy gets its own id and stock group, and no room, so that it
+    does not clash with the original."""
     twin = copy_node(node)
     twin.value = [(key, value) for key, value in twin.value if key.value != "room"]
     for key, value in twin.value:
@@ -180,10 +186,13 @@ def copy_object(node, nth):
 
 
 def multiply_content(source, target):
-    """It works on YAML's nodes, because loading would turn 09:00 into a number."""
+    """Copies the content from `source` to `target`, with each object of the GROWING sections there
+    TIMES times. It works on YAML nodes, because loading the values would turn 09:00 into a
+    number."""
     shutil.rmtree(target, ignore_errors=True)
-    # The history gave riverside a care plan that its files lack (recount/life.c). The hub refuses
-    # to drop a plan with open alerts, and keeps a station that is not in the folder as it is.
+    # Leave out the station riverside, so that the hub keeps its content as it is. The simulated
+    # history gave it a care plan that its files lack (recount/life.c), and the hub refuses to drop
+    # a plan with open alerts.
     shutil.copytree(source, target, ignore=shutil.ignore_patterns("riverside"))
     for path in sorted(pathlib.Path(target, "demo").glob("*.yaml")):
         root = yaml.compose(path.read_text("utf-8"), yaml.CSafeLoader)
@@ -284,7 +293,7 @@ class Browser:
 class Row:
     name: str
     who: str
-    limit: int  # 0: it has none
+    limit: int  # the allowed response time in ms; 0 if there is no limit
     ms: list = dataclasses.field(default_factory=list)
     faults: set = dataclasses.field(default_factory=set)
 
@@ -456,7 +465,8 @@ async def alarm_crowd(head, crowd):
 
 
 def edit(head):
-    """The rows of editing.py. Ten times the errands may take twelve times as long."""
+    """Times the content editor's actions from editing.py, and returns their result rows. Undoing
+    changes to ten times as many errand guide entries may take twelve times as long."""
     client = Client(head.port)
     client.cookies["yizhan_counter"] = head.cookie
     shown = Row("the editor's preview with a photograph", head.member, EDITOR_MS)
@@ -485,7 +495,7 @@ async def measure(probes, crowd, samples):
     begin("s")
     await asyncio.sleep(PULSE_S)
     rows += await search(probes) + await filter_register(probes["head"])
-    begin("-")  # The kiosks go on syncing, but send no more ops.
+    begin("-")  # Begin an unmeasured phase, in which the kiosks go on syncing but send no more ops.
     for pages, tickets in ((crowd[:FEW_PAGES], samples["untaken"][OPS_TO_CROWD:]),
                            (crowd, samples["untaken"])):
         rows += await refresh_crowd(probes["head"], pages, tickets)
@@ -503,7 +513,7 @@ async def work(folder, port):
     probes = {one.member: one for one in browsers if not one.member.startswith("live-")}
     if "calligraphy-%d" % (TIMES - 1) not in (await probes["head"].ask("/content/series")).text:
         sys.exit("the hub does not have the tenfold content")
-    await asyncio.sleep(3)  # The kiosks catch up.
+    await asyncio.sleep(3)  # Let the kiosks catch up with the hub before the first measured phase.
     begin("a")
     await asyncio.sleep(IDLE_S)
     begin("-")
@@ -514,7 +524,8 @@ async def work(folder, port):
         after = await browser.open(path)
         if browser.member not in probes:
             tasks.append(asyncio.create_task(stay_live(browser, path, after, alerts, refreshes)))
-    # Only the measuring ends by itself, so an open page that ends first has failed.
+    # The tasks that keep pages open never finish normally, so if one of them ends before the
+    # measuring task, it has failed.
     tasks.append(asyncio.create_task(measure(probes, crowd, samples)))
     (ended, *_), _ = await asyncio.wait(tasks, return_when=asyncio.FIRST_COMPLETED)
     rows = [row.report() for row in [*ended.result(), alerts, refreshes] if row.ms]
@@ -528,9 +539,11 @@ if __name__ == "__main__":
     elif sys.argv[1] == "multiply":
         multiply_content(*sys.argv[2:4])
         add_photographs(sys.argv[3])
-        # A kept database has the publications of the last run.
+        # --replace is needed because a database that was kept from an earlier run has the content
+        # that that run published.
         done = subprocess.run([sys.argv[4], "load", sys.argv[3], "--db", sys.argv[5], "--yes",
                                "--replace"], capture_output=True, text=True, check=False)
-        sys.exit(done.stderr if done.returncode else 0)  # The copies cause many warnings.
+        # The output is shown only on failure, because the copied objects cause many warnings.
+        sys.exit(done.stderr if done.returncode else 0)
     else:
         asyncio.run(work(sys.argv[2], int(sys.argv[3])))

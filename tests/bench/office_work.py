@@ -1,4 +1,5 @@
-"""Steps for everyday.py: sign-ups, orders from outside, records, and an event's pictures."""
+"""Timed staff actions for the benchmark everyday.py: pasting sign-up lists, handling work orders
+from outside, recording sessions, and adding pictures to an event."""
 
 import html
 import re
@@ -22,7 +23,8 @@ def preview_chain(clerk, box, people):
 
 
 def confirm_chain(clerk, preview):
-    """A browser sends the form a second time, to the address of the result."""
+    """Books the people in a previewed sign-up list. Like a browser, it follows a 307 redirect by
+    posting the form again."""
     form, values = read_form(preview, 'name="consent"')
     body = urllib.parse.urlencode({**values, "move": "book", "consent": "1"})
     page = clerk.send("POST", form["action"], body)
@@ -30,7 +32,7 @@ def confirm_chain(clerk, preview):
 
 
 def paste_signups(centre):
-    """The chain is pasted with half of its lines, and then whole."""
+    """Pastes a chat group's sign-up list (a chain), first with half of its lines and then whole."""
     clerk, session = centre.manager, f"pictured0.2027-01-{14 + centre.round}"
     people = make_people(SIGNUPS * centre.scale)
     for which, chain in ("half a chain", people[:len(people) // 2]), ("the whole chain", people):
@@ -44,7 +46,8 @@ def paste_signups(centre):
 
 
 def note(centre, clerk, what, more=()):
-    """Returns the new request's number."""
+    """Enters a request on the staff web page, timing it, and returns the new request's ticket
+    number."""
     values = {"what": what, "f.a.topic": "repair", "f.a.how-urgent": "usual",
               "phone": next(centre.numbers), **dict(more)}
     centre.time("desk: noting a request or an order", send, clerk, clerk.get("/counter/new"),
@@ -97,7 +100,8 @@ def send_files(centre, path, fields):
 
 
 def record_sessions(centre):
-    """Each event with a photograph has had one session."""
+    """Records the attendance and photos of one past session of each event that has a photograph,
+    and times the pages."""
     clerk = centre.manager
     photos = [(b'photo"; filename="a', make_photo(seed)) for seed in range(RECORD_PHOTOS)]
     for event in range(centre.events):
@@ -127,7 +131,8 @@ def follow_taken_down(clerk, name):
 
 
 def edit_event(centre):
-    """The event gets a photograph and a poster, and is then taken down and brought back."""
+    """Times creating an event with a photograph and a poster, taking it down, and bringing it
+    back."""
     clerk, name = centre.manager, f"剪纸班{centre.round}"
     picture = centre.time("desk: uploading an event's photo", send_files(
         centre, "/picture", [(b'picture_file"; filename="a', make_photo(centre.round))]), says="")

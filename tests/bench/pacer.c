@@ -31,7 +31,7 @@ struct pacer {
     } phases[PACER_PHASES_MAX];
 };
 
-/* *letters is the end of a pipe from its stdout. */
+/* Starts the script. *letters receives the reading end of a pipe from its stdout. */
 static pid_t start_script(const char *const *words, int *letters)
 {
     const char *arguments[WORDS_MAX] = {BENCH_PYTHON, "-B"};
@@ -78,7 +78,7 @@ static char *make_request_op(struct pacer *run, size_t kiosk)
                         "file", body);
 }
 
-/* A hello, or a sync. False: the hub did not answer with 200. */
+/* Sends one kiosk's hello or sync. Returns false if the hub did not answer with 200. */
 static bool exchange_once(struct pacer *run, size_t kiosk, bool has_op)
 {
     struct speaker *speaker = &run->speakers[kiosk];
@@ -110,13 +110,13 @@ static bool exchange_once(struct pacer *run, size_t kiosk, bool has_op)
     return true;
 }
 
-/* Until the script ends. False: a sync failed. */
+/* Sends syncs at a fixed rate until the script ends. Returns false if a sync failed. */
 static bool sync_beside(struct pacer *run, int letters)
 {
     const size_t kiosks = run->plan->kiosks;
     assert(kiosks > 0);
     struct phase *phase = nullptr;
-    char letter = '\0'; /* of the phase that is next; '.': the script has ended */
+    char letter = '\0'; /* the letter of the next phase; '.' means that the script has ended */
     fcntl(letters, F_SETFL, O_NONBLOCK);
     double began = seconds_now(), next_at = 0;
     for (size_t i = 0; i < SYNCS_MAX; i++) {
@@ -127,7 +127,8 @@ static bool sync_beside(struct pacer *run, int letters)
             }
             next_at = seconds_now();
         }
-        if (letter != '\0' && due >= next_at) { /* the syncs that were delayed are done */
+        /* switch phases only once the delayed syncs are done */
+        if (letter != '\0' && due >= next_at) {
             if (letter == '.') {
                 return true;
             }

@@ -1,4 +1,5 @@
-"""Steps for everyday.py: what a station offers on a phone, and a resident's second visit."""
+"""Timed actions on a resident's phone for the benchmark everyday.py: browsing a station's events
+and services, booking, and opening a booking again later."""
 
 import re
 import urllib.parse
@@ -12,7 +13,9 @@ LONGEST_MESSAGE = "楼道的灯还是不亮，请再来看一看吧，谢谢。"
 
 
 def post(phone, path, page, mark, typed):
-    """Returns the ticket's page. The hub would lead the phone to its public address."""
+    """Submits the form of `page` that contains `mark`, with the values `typed`, and returns the
+    resulting page. A redirect to a ticket's page is followed by its path only, because it names the
+    hub's public address."""
     values = {**read_form(page, mark)[1], **typed}
     sent = phone.send("POST", path, urllib.parse.urlencode(values))
     return phone.get(re.search("/T/[^#]*", sent.location)[0]) if sent.location else sent
@@ -33,7 +36,8 @@ def read_offers(centre):
 
 
 def book_with_answers(centre, session):
-    # A new client may get the last one's addresses, which the hub would soon tell to wait.
+    # Reuse the same client: a new one may get the IP addresses that the last one had, which the hub
+    # would soon rate-limit.
     phone, number = centre.phone, next(centre.numbers)
     phone.cookies.clear()
     path = f"/S/{centre.id}/activities/{session}"
@@ -45,7 +49,8 @@ def book_with_answers(centre, session):
 
 
 def come_back(centre):
-    """She has only her short code and her phone number."""
+    """Times a resident who opens a booking on a phone with only the slip's short code and a phone
+    number, and then corrects an answer in it."""
     number, code = centre.codes.pop()
     phone, path = Client(centre.hub.port), f"/S/{centre.id}/mine/code"
     page = centre.time("phone: opening a booking by its short code", post, phone, path,

@@ -1,4 +1,5 @@
-/* Fifty kiosks book at once on SQLite and on PostgreSQL, beside pgbench on the same server. */
+/* A benchmark in which fifty kiosks book at once, at a hub on SQLite and on PostgreSQL. pgbench on
+ * the same server is measured for comparison. */
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>

@@ -31,7 +31,7 @@ def migrate(path, url):
 
 
 def main():
-    os.environ["TMPDIR"] = "/var/tmp"  # on a disk, so that a sync is a real one
+    os.environ["TMPDIR"] = "/var/tmp"  # use a real disk, so that fsync takes its real time
     server = Server(settings=())
     relay = Relay(server.port, delay_s=0.001)
     try:

@@ -11,8 +11,8 @@ struct server {
 };
 
 struct server server_start(void);
-/* Migrates the hub at `path` into a new database. `distance` is "near" for loopback, or "far" for
- * 1 ms more in each round trip. Returns the seconds that this took. */
+/* Migrates the hub's SQLite database at `path` into a new PostgreSQL database. `distance` is "near"
+ * for loopback, or "far" for 1 ms more in each round trip. Returns the seconds that this took. */
 double server_take_hub(const struct server *server, const char *distance, const char *path);
 /* Returns pgbench's transactions a second. */
 double server_run_pgbench(const struct server *server);

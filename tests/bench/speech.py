@@ -24,7 +24,8 @@ ROWS = (("rate", "syllables a second, with pauses", "{:.1f}", "≥ 3"),
 
 
 def time_touch(kiosk, sound):
-    """Returns the milliseconds until the file that replaces the loudspeaker holds sound."""
+    """Taps the read-aloud button, and returns the milliseconds until sound appears in the file
+    `sound`, which stands in for the loudspeaker."""
     centre = kiosk.settled().node("nav.speak").centre
     sound.unlink(missing_ok=True)
     kiosk.display.hand.press(*centre)
@@ -40,7 +41,8 @@ def time_touch(kiosk, sound):
 def measure_start(env):
     with Stage() as stage:
         sound = Path(stage.folder, "sound.pcm")
-        # A buffer every 5 ms instead of every 46, which would hide the difference.
+        # Write an audio buffer every 5 ms. The default of 46 ms would hide the difference that is
+        # measured.
         kiosk = stage.start_kiosk(hub=None, env={
             "SDL_AUDIODRIVER": "disk", "SDL_DISKAUDIOFILE": str(sound), "SDL_DISKAUDIODELAY": "5",
             **env})

@@ -69,7 +69,8 @@ def add_talk(sound, talkers, seed):
 
 
 def hear(sounds):
-    """Returns a transcript of each sound, at the kiosk's usual volume."""
+    """Returns what a speech recogniser understands from each sound when it is played at the kiosk's
+    usual volume."""
     with tempfile.TemporaryDirectory() as folder:
         paths = [f"{folder}/{number}.wav" for number in range(len(sounds))]
         for path, sound in zip(paths, sounds):
@@ -80,13 +81,15 @@ def hear(sounds):
 
 
 def list_syllables(text):
-    """Tones are ignored. A word in another script counts as one syllable."""
+    """Returns the text's pinyin syllables without tones. A word in another script counts as one
+    syllable."""
     text = re.sub(r"[0-9]{1,8}", lambda digits: cn2an.an2cn(int(digits[0])), text)
     return [one for word in re.findall(r"\w+", text) for one in pypinyin.lazy_pinyin(word)]
 
 
 def count_errors(said, heard):
-    """Returns the edit distance in syllables, and at most the length of the sentence."""
+    """Returns the edit distance in syllables between the two texts, capped at the number of
+    syllables in `said`."""
     said, heard = list_syllables(said), list_syllables(heard)
     row = list(range(len(heard) + 1))
     for i, wanted in enumerate(said, 1):

@@ -1,4 +1,5 @@
-"""The kiosk's own time from a recogniser's transcript to the results on its screen."""
+"""Measures how long the kiosk takes from receiving a speech recogniser's transcript to showing the
+search results."""
 
 import statistics
 import time
@@ -11,8 +12,9 @@ SENTENCES = ("我家水管漏了。", "我想里发。", "请问哪里可以量�
 
 
 def measure_own_time(bin_dir=None):
-    """Returns milliseconds for each sentence, the kiosk's first search among them. They include
-    painting the screen, and one round trip to the inspection socket."""
+    """Returns, for each spoken sentence, the milliseconds from its transcript to the search
+    results. The kiosk's very first search is among them. The times include painting the screen, and
+    one round trip to the inspection socket."""
     times = []
     with Stage(MORNING) as stage, listening.Recogniser() as recogniser:
         stage.programs = str(bin_dir or stage.programs)

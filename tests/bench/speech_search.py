@@ -19,14 +19,17 @@ def read_rows(name):
 
 
 def hear_rows(rows, column):
-    """Returns the rows with a transcript in place of each query. A scorer needs some text."""
+    """Synthesises the query in `column` of each row as speech, recognises it, and returns the rows
+    with the transcripts in place of the queries. An empty transcript becomes a full stop, because
+    the scoring program needs some text."""
     waves = speech_models.speak([row[column] + "。" for row in rows])
     return [[*row[:column], " ".join(text.split()) or "。", *row[column + 1:]]
             for row, text in zip(rows, speech_models.transcribe_by_server(waves))]
 
 
 def score_rows(rows, scorer, *options):
-    """Returns whether each row is answered correctly."""
+    """Runs the program `scorer` on the rows, and returns for each row whether the search found the
+    expected result."""
     with tempfile.NamedTemporaryFile("w", encoding="utf-8") as file:
         file.writelines("\t".join(row) + "\n" for row in rows)
         file.flush()

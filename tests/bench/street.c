@@ -1,6 +1,6 @@
-/* The demo station lives the life of system/recount, which has every kind of op. The stories here
- * add what a search needs at all stations: tickets with different names and words. Records of looks
- * fill the log up to its size. */
+/* The demo station gets the simulated history of system/recount, which has every kind of op. This
+ * file adds what the search benchmark needs at all stations: tickets with different names and
+ * texts. Ops that record staff's access to personal data pad the op log to the requested size. */
 #include "street.h"
 
 #include <inttypes.h>
@@ -25,12 +25,14 @@ constexpr int OPS_A_DAY = 2600;
 constexpr int DAYS_LEAST = 4;
 constexpr int DEMO_PACE = 120;
 constexpr int ERASE_DAYS = 90;
-/* Of each station on each day. The demo station has DEMO_TIMES as many. */
+/* How many requests and bookings each station gets per day. The demo station gets DEMO_TIMES as
+ * many. */
 constexpr int REQUESTS = 3;
 constexpr int BOOKINGS = 4;
 constexpr int DEMO_TIMES = 4;
 
-/* Beyond these and a quarter of the rest, refusals mean that the content does not fit. */
+/* So many refused ops are tolerated, plus a quarter of the rest. More mean that the content does
+ * not fit the generated ops. */
 constexpr int REFUSED_FREELY = 500;
 
 struct street_station {
@@ -45,7 +47,8 @@ struct street {
     struct arena arena;
     instant first, end;
     int64_t entered, looks, sent, refused;
-    unsigned char contact[HASH_SIZE]; /* of the first resident, whose page is timed */
+    /* the contact key of the first resident, whose page is timed */
+    unsigned char contact[HASH_SIZE];
 };
 
 static void must(enum status status, const char *what)
@@ -94,10 +97,12 @@ void street_hire(struct store *store, const struct env *env, struct member *memb
 
 /* ---- people ---- */
 
-/* The i-th of these characters, each of which has three bytes. */
+/* Points to the i-th character, wrapping around, of a string literal whose characters have three
+ * bytes each. */
 #define PICK(characters, i) (&(characters)[3 * ((size_t)(i) % (sizeof(characters) / 3))])
 
-/* The members of a JSON object. office.py searches for some of these people. */
+/* Returns the name and phone number of the i-th generated person as JSON members without the
+ * braces. office.py searches for some of these people. */
 static const char *put_person(struct street *street, int64_t i)
 {
     static const char surnames[] = "王李张刘陈杨黄赵吴周",
@@ -106,7 +111,8 @@ static const char *put_person(struct street *street, int64_t i)
                         PICK(surnames, i / 3), PICK(letters, i), PICK(letters, i / 30), i);
 }
 
-/* One resident in ten has a class of need, and three in all are children in need. */
+/* Returns the details of the i-th generated resident. One in ten is in a category of need, such as
+ * low income, and three in all are children in need. */
 static const char *put_details(struct street *street, int64_t i)
 {
     static const char *const classes[] = {"low-income", "old-alone very-old", "disabled"};
@@ -169,7 +175,8 @@ static instant enter_residents(struct life *life, struct story *story)
 
 /* ---- tickets ---- */
 
-/* False: the hub refused it, for example because the visitor has reached a limit. */
+/* Sends one op. Returns false if the hub refused it, for example because the visitor has reached a
+ * limit. */
 static bool send_op(struct life *life, const struct story *story, enum op_kind kind,
                     const char *more, const struct envelope *envelope)
 {
@@ -192,7 +199,8 @@ static bool send_op(struct life *life, const struct story *story, enum op_kind k
     return is_accepted;
 }
 
-/* An envelope that will have been erased at the end holds nothing, which saves sealing it. */
+/* Sends a request or a booking. If its personal data would be erased before the simulated history
+ * ends, the envelope for that data is left empty, which saves encrypting it. */
 static bool send_ticket(struct life *life, struct story *story, enum op_kind kind, const char *more,
                         const char *answers)
 {
@@ -219,7 +227,8 @@ static bool send_ticket(struct life *life, struct story *story, enum op_kind kin
     return send_op(life, story, kind, more, &envelope);
 }
 
-/* story->n counts the steps: it is filed, taken, done and rated. */
+/* Plays the next stage in the life of a simulated request. story->n counts the stages: filed,
+ * taken, done and rated. */
 static instant live_request(struct life *life, struct story *story)
 {
     static const char *const places[] = {"厨房", "卫生间", "楼道", "阳台", "地下车库", "单元门口"};
@@ -357,7 +366,8 @@ void street_make(const char *folder, const char *content, struct street_size siz
     open_stations(life, street);
     story_add(life,
               &(struct story){.at = street->first, .step = begin_day, .subject = street->stations});
-    /* The register comes late, because the hub counts it again and again. */
+    /* Enter the register of residents late in the simulated history, because the hub would
+     * otherwise keep recomputing its statistics. */
     story_add(life, &(struct story){.at = street->end - 2 * (instant)DAY_S,
                                     .step = enter_residents,
                                     .subject = street->stations});

@@ -16,10 +16,12 @@ struct street_size {
 /* Writes folder/hub.db and its key. The history ends now. */
 void street_make(const char *folder, const char *content, struct street_size size);
 
-/* The first is the demo station, which has the register and the most work. */
+/* Writes the id of the i-th station. The first is the demo station, which has the register of
+ * residents and the most tickets. */
 void street_name_station(size_t i, char out[KIOSK_ID_SIZE]);
-/* Adds or renews the account with this id, station and role; an officer gets the station's grid.
- * Its PIN is cheap to check, so the hub would not accept it. */
+/* Adds or renews the staff account with the id, station and role of `member`; a community worker
+ * also gets the station's area (grid). The PIN is hashed cheaply, so the hub would not accept it at
+ * a sign-in. */
 void street_hire(struct store *store, const struct env *env, struct member *member,
                  struct member_keys *keys);
 

@@ -21,7 +21,9 @@ from clocks import MORNING
 from stage import PATIENCE_S, Stage
 
 HOLD_S = 0.04
-PRESS_LIMIT_S = 0.3  # a highlighted button looks the same when it is pressed
+# The wait for a press to show is limited, because a highlighted button looks the same when it is
+# pressed.
+PRESS_LIMIT_S = 0.3
 ANSWER_LIMIT_S = 10
 REST_S = 0.06
 POLL_S = 0.0002
@@ -35,7 +37,8 @@ FIGURES = {"wait_ms": "wait after the release", "draw_ms": "CPU of the drawing t
            "all_ms": "CPU of all threads"}
 PAGES = ("book", "services", "request", "rooms", "policy", "community", "together", "haircut",
          "fair", "tickets", "queue")
-# The inspection ids that are touched in each part.
+# For each part of the tour, the ids of the controls to touch, as the kiosk's inspection socket
+# names them.
 PARTS = {
     "first visits": [target for page in PAGES for target in ("menu." + page, "nav.home")],
     "a pinyin query": ["home.search", *("key." + key for key in "laorenshangmenlifa"), "nav.home"],
@@ -51,7 +54,8 @@ TOUCHES = [(part, target) for part, targets in PARTS.items() for target in targe
 
 
 def read_cpu_ms(pid):
-    """Of the drawing thread, and of all threads including those that have ended."""
+    """Returns two CPU times of the kiosk in ms: that of its drawing thread, and that of all threads
+    including those that have ended."""
     clock = ctypes.c_int()
     if ctypes.CDLL(None).clock_getcpuclockid(pid, ctypes.byref(clock)) != 0:
         raise SystemExit("the kiosk has ended")
@@ -68,7 +72,8 @@ def is_asleep(pid):
 
 
 def wait_for_rest(kiosk):
-    """Returns the CPU times once they stand still. An inspection would add to them."""
+    """Waits until the kiosk's CPU times (see read_cpu_ms) stop growing, and returns them. It does
+    not use the kiosk's inspection socket, which would add to them."""
     pid, until = kiosk.process.pid, time.monotonic() + PATIENCE_S
     while time.monotonic() < until:
         before = read_cpu_ms(pid)
@@ -92,7 +97,9 @@ def time_change(display, x, act, limit_s):
 
 
 def tap(display, node):
-    """A press that is shown late must not pass for the answer to the release."""
+    """Taps the control and returns the time from the release until the screen changes. It first
+    waits for the pressed look to show, so that a late highlight is not mistaken for the reaction to
+    the release."""
     x, y = node.centre
     pressed_s = time_change(display, x, lambda: display.hand.press(x, y), PRESS_LIMIT_S)
     time.sleep(max(0, HOLD_S - pressed_s))
@@ -111,7 +118,8 @@ def stroke(display, node):
 
 
 def walk_away(kiosk):
-    """Returns the idle screen, which follows only a visit that was abandoned."""
+    """Brings up the idle screen and returns its tree of controls. It opens a page and lets time
+    pass, because that screen appears only after an abandoned visit."""
     kiosk.tap("menu.services")
     for _ in range(IDLE_MINUTES_MAX):
         kiosk.stage.clocks.pass_s(60)
@@ -132,7 +140,8 @@ def touch(kiosk, target):
 
 
 def copy_example(example, folder):
-    """The example is that of a checkout, whose events can have photos if it has covers."""
+    """Copies a checkout's example content and adds events to it. They get photos only if that
+    checkout has cover pictures (assets/covers)."""
     content = shutil.copytree(example, folder)
     write_events(pathlib.Path(content, "demo"), EVENTS,
                  has_photos=pathlib.Path(example, "..", "assets", "covers").is_dir())
@@ -140,7 +149,8 @@ def copy_example(example, folder):
 
 
 def measure(programs, example, size):
-    """Returns the figures of each of TOUCHES, for the kiosk in the folder `programs`."""
+    """Performs TOUCHES on the kiosk program in the folder `programs`, and returns the times
+    measured for each touch."""
     with Stage(MORNING) as stage:
         stage.programs = programs
         content = copy_example(example, stage.folder + "/content")
@@ -152,7 +162,8 @@ def measure(programs, example, size):
 
 
 def summarise(rounds):
-    """Each touch counts with its median over the rounds, so one disturbance is no worst touch."""
+    """Returns the p50, p95 and worst value of each figure over all touches. Each touch counts with
+    its median over the rounds, so that a single disturbance does not become the worst touch."""
     summary = {}
     for figure in FIGURES:
         ranked = sorted((statistics.median(each[figure] for each in same), f"{target} in {part}")

@@ -29,14 +29,15 @@ from stage import Kiosk, Stage
 VISITS = 300
 VISIT_S = 60
 STEPS_MAX = 20
-TIMED_SEARCHES = 15  # the last ones
+TIMED_SEARCHES = 15  # only this many searches, the last ones, are timed
 QUIET_S = 1.5  # longer than the kiosk waits before it gives memory back
 QUERIES = ("juzhuzheng", "laonianka", "yibao", "lifa", "shebaoka", "loushui", "yanglaojin",
            "jiesan", "dibao", "falv", "ludeng", "zufang", "canji", "hukou", "tingche")
 TO_READ = ("menu.services", "menu.policy", "menu.community", "menu.together",
            "menu.about", "menu.request")
 TO_FILE = ("item.fire-risk*", "item.road*", "item.street-light*", "item.looks*")
-# In a form, a visitor touches a control of the first kind that the screen has.
+# Patterns of control ids, in order of preference. In a form, the simulated visitor touches a
+# control that matches the first pattern which the screen has.
 FORM_STEPS = ("submit", "contact.agree", "session.book", "form.next", "place.*", "field.*.*",
               "item.go", "nav.on", "nav.next")
 DETOURS = ("place.other", "place.again", "field.what.other")
@@ -51,7 +52,8 @@ def read_memory_mb(pid: int) -> dict[str, float]:
 
 
 class Visitors:
-    """Each visit begins on the home screen. The same seed makes the same choices."""
+    """Simulates visitors at a kiosk. Each visit begins on the home screen, and the random seed is
+    fixed, so every run makes the same choices."""
 
     def __init__(self, kiosk: Kiosk) -> None:
         self.kiosk, self.chance = kiosk, random.Random(1)
@@ -76,7 +78,8 @@ class Visitors:
         return bool(nodes)
 
     def search(self) -> None:
-        """The page opens the pinyin model. The times are the processor's, of all threads."""
+        """Searches for a random query, and may time opening the search page, which loads the pinyin
+        model, and typing the first letter. The times are the CPU time of all threads."""
         first, *further = self.chance.choice(QUERIES)
         timed = {"search_page_ms": "home.search", "first_letter_ms": "key." + first}
         for name, target in timed.items():
@@ -98,8 +101,8 @@ class Visitors:
             self.choose("topic.*", "item.[!g]*", "nav.next")
 
     def fill_in(self, until: str = "") -> None:
-        """Ends on the result, before the control `until`, or where the visitor can go no further,
-        as in a full session."""
+        """Fills in the form on the screen. It stops on the result screen, when a control matching
+        `until` appears, or where the visitor can go no further, as in a fully booked session."""
         for _ in range(STEPS_MAX):
             if self.tree.screen == "result" or (until and self.find(until)):
                 return
@@ -146,7 +149,8 @@ def start_kiosk(stage: Stage, station: str) -> Kiosk:
 
 
 def use_kiosk(stage: Stage, station: str, visits: int) -> dict[str, float]:
-    """Leaves the kiosk at rest. Its hub is stopped, which would share libraries with it."""
+    """Simulates `visits` visits at a kiosk and leaves it idle. Its hub is then stopped, because
+    libraries shared with the hub would distort the kiosk's memory figures."""
     kiosk = start_kiosk(stage, station)
     kiosk.stop()  # The first start fetches the content.
     kiosk.start().wait_online()

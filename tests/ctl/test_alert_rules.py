@@ -1,4 +1,5 @@
-"""promtool accepts the hub's metrics and the shipped rules, and the rules fire on a real hub's."""
+"""Tests that promtool accepts the hub's Prometheus metrics and the shipped alert rules, and that
+the rules fire on the metrics of a real hub."""
 
 import json
 import re
@@ -18,7 +19,8 @@ class RulesTest(StageTest):
         return done.returncode, done.stdout + done.stderr
 
     def describe_scrapes(self, metrics, alerts):
-        """The same metrics for an hour, after which exactly these alerts are firing."""
+        """Describes a promtool test in which the metrics stay the same for an hour, after which
+        exactly these alerts must be firing."""
         series = re.findall(r"^(yizhan_health\{.*\}) (\d)$", metrics, re.MULTILINE)
         series.append(('up{job="yizhan"}', int(bool(metrics))))
         return {"interval": "1m",
@@ -39,12 +41,13 @@ class RulesTest(StageTest):
         sound = hub.get("/metrics")[1]
         Path(hub.db + ".damage").write_text("page 7", encoding="utf-8")
         damaged = hub.get("/metrics")[1]
-        # Status 3 is for advice on names, which are fixed by now.
+        # Exit status 3 is accepted. It is only advice on metric names, which can no longer change.
         status, said = self.run_promtool("check", "metrics", text=damaged)
         self.assertIn(status, (0, 3), said)
         self.assertNotIn("yizhan_health", said)
 
-        # The disk of the machine that runs this test may be low.
+        # Drop the disk check from the metrics, because the machine that runs this test may be low
+        # on disk space.
         new, sound = (re.sub(r'.*check="disk".*\n', "", text) for text in (new, sound))
         tests = Path(self.stage.folder, "tests.yml")
         tests.write_text(json.dumps({"rule_files": [RULES], "tests": [

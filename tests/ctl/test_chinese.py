@@ -1,5 +1,5 @@
-"""yizhanctl and yizhan-backup in a Chinese locale: people read Chinese, and scripts read the same
-bytes as in an English one. No locale needs to be installed."""
+"""Tests yizhanctl and yizhan-backup in a Chinese locale: output for people is in Chinese, and
+output for scripts has the same bytes as in an English locale. No locale needs to be installed."""
 
 import os
 import pty
@@ -29,7 +29,8 @@ def piped(*command, locale=CHINESE, stdout=subprocess.PIPE):
 
 
 def on_terminal(*command, locale=CHINESE):
-    """The output must fit into the terminal's buffer, because it is read at the end."""
+    """Runs the command on a pseudo-terminal, and returns what it showed followed by its stderr. The
+    output must fit into the terminal's buffer, because it is read only at the end."""
     screen, terminal = pty.openpty()
     done = piped(*command, locale=locale, stdout=terminal)
     os.write(terminal, b"\0")
@@ -155,7 +156,8 @@ class Technician(stage.StageTest):
                 english, chinese = (piped(CTL, *words, *self.db, locale=locale)
                                     for locale in (ENGLISH, CHINESE))
                 self.assertNotEqual(english.stdout, "")
-                # The free space on the disk changes meanwhile.
+                # The free disk space is left out of the comparison, because it changes between the
+                # two runs.
                 self.assertEqual(*((done.returncode, re.sub(r"\d+ MiB", "", done.stdout))
                                    for done in (english, chinese)))
         english, chinese = (re.split(r"(?m)(?<=^health {11}problems).*\n",

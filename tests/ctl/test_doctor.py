@@ -28,7 +28,8 @@ class Handler(http.server.BaseHTTPRequestHandler):
 
 class Doctor(stage.StageTest):
     def expect(self, *problems):
-        """Each pattern matches one problem with its remedy, and there is no other problem."""
+        """Runs yizhanctl doctor, and checks that each pattern matches one reported problem with its
+        remedy, and that there is no other problem."""
         done = self.hub.ctl("doctor", "--lang", "en", check=False)
         found = re.findall(r"^PROBLEM (.*)\n +Remedy: (.+)", done.stdout, re.MULTILINE)
         self.assertEqual((len(found), done.returncode), (len(problems), bool(problems)),
@@ -43,7 +44,8 @@ class Doctor(stage.StageTest):
         self.hub.ctl("backup", "copy.db")
 
     def start_server(self):
-        """It stands for a proxy or a webhook, and its certificate lasts for five days."""
+        """Starts an HTTPS server that stands in for a proxy or a webhook. Its certificate is valid
+        for five days."""
         key, certificate = (str(Path(self.stage.folder, name)) for name in ("key.pem", "cert.pem"))
         subprocess.run(["openssl", "req", "-x509", "-nodes", "-days", "5", "-subj", "/CN=proxy",
                         "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256",
@@ -53,7 +55,8 @@ class Doctor(stage.StageTest):
         context.load_cert_chain(certificate, key)
         server = http.server.HTTPServer(("127.0.0.1", 0), Handler)
         server.socket, server.status = context.wrap_socket(server.socket, server_side=True), 404
-        server.handle_error = lambda *_: None  # A client that refuses the certificate hangs up.
+        # Ignore the error that occurs when a client refuses the certificate and hangs up.
+        server.handle_error = lambda *_: None
         threading.Thread(target=server.serve_forever, daemon=True).start()
         self.addCleanup(server.server_close)
         self.addCleanup(server.shutdown)
@@ -106,7 +109,7 @@ class Doctor(stage.StageTest):
 
         self.stage.env["SSL_CERT_FILE"] = certificate
         hub.ctl("channel", "add", "--id", "group", "--kind", "webhook", "--url", url)
-        nobody = "No alert channel reaches anyone"  # A webhook does not.
+        nobody = "No alert channel reaches anyone"  # A webhook does not count as reaching a person.
         self.assertRegex(self.expect(taken, nobody), r"(?s)expires at 2027-01-17.*test group")
         hub.ctl("channel", "test", "group", check=False)
         server.status = 502

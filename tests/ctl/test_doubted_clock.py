@@ -1,4 +1,5 @@
-"""What staff read after a leap of the hub's clock. tests/core/store/test_clocks.c has the rules."""
+"""Tests what staff are shown after the hub's clock has jumped. tests/core/store/test_clocks.c tests
+the underlying rules."""
 
 import ending
 import ledger_forms
@@ -40,7 +41,8 @@ class CorrectedClock(StageTest):
     def test_a_correction_while_the_hub_is_off_gives_requests_their_dates(self):
         own = stations.start(self.stage, stations.CENTRE)
         own.start_kiosk().stop()  # Staff file requests only at a station that has a kiosk.
-        # A restore leaves the replaced database, which the hub looks after first when it starts.
+        # Begin with a restore. It leaves the replaced database file behind, which the hub processes
+        # first whenever it starts.
         backup = self.stage.folder + "/night.db"
         own.hub.ctl("backup", backup)
         own.hub.stop()

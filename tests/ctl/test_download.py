@@ -1,5 +1,5 @@
-"""A manager's download, and the accounts after a restore from it, on the engine that the
-environment chooses."""
+"""Tests a manager's download of a backup, and the staff accounts after a restore from it, on the
+database engine that the environment chooses."""
 
 import json
 import re
@@ -32,7 +32,8 @@ class Download(Scene):
         return json.loads(row["value"])
 
     def wait_for_copy(self):
-        """Lets a minute pass, in which the hub adds its changes to the copy."""
+        """Lets a minute pass, and waits until the hub has added its recent changes to its backup
+        copy."""
         self.stage.clocks.pass_s(61)
         now = self.stage.clocks.now().timestamp()
         wait_until(lambda: self.copy()["at"] >= now - 1, "the copy to be extended")
@@ -57,7 +58,8 @@ class Download(Scene):
         return self.hub.ctl("restore", str(file), "--recovery", self.code)
 
     def check_who_is_named(self, manager):
-        """She manages one of two stations."""
+        """Checks that a manager of only one of two stations is told which colleague to ask about
+        the backup, and gets no link to the backup download page."""
         today = manager.get("/counter").body.decode()
         for check in "offsite", "recovery_code":
             self.assertRegex(today, f'data-check="{check}".*请[^<]*wang[^<]*在“人员和设备”')
@@ -89,7 +91,8 @@ class Download(Scene):
         self.assertEqual((self.trouble("offsite"), self.trouble("recovery_code")), (None, None))
         self.assertEqual(self.hub.report("access", subject="backup")[0]["staff"], "wang")
 
-        # The code is replaced, so that download no longer counts, and the hub has a new copy.
+        # After the recovery code is replaced, the earlier download no longer counts as a backup,
+        # and the hub offers a new backup copy.
         earlier, self.code = self.code, self.hub.ctl("recovery", "--anew").strip()
         self.assertEqual(self.trouble("offsite"), "none")
         page = manager.get(PAGE)

@@ -48,7 +48,8 @@ class HealthTest(TableTest):
         self.ballast = Path(self.hub.db).with_name("ballast")
         self.server = self.enterContext(MessagingServer(now=self.stage.clocks.now))
         self.robot, self.phones = self.server.add("wecom"), self.server.add("aliyun")
-        # A manager of one station can be added only once there is content.
+        # This manager is for all stations, because one for a single station can be added only after
+        # content is loaded.
         self.add_manager(self.hub, station=None)
         self.backups = []
 
@@ -68,7 +69,7 @@ class HealthTest(TableTest):
     # ---- causes and cures ----
 
     def follow(self, **values):
-        """Runs the commands that were printed for the present trouble."""
+        """Runs the commands that yizhanctl printed as the remedy for the trouble under test."""
         Path(self.stage.folder, "url").write_text(self.robot.url)
         remedies.follow(self.remedy, self.hub, self.back_up, {
             "KIND": "wecom", "FILE": "url", "BACKUP": "".join(self.backups[-1:]), **values})
@@ -85,7 +86,8 @@ class HealthTest(TableTest):
         self.hub.start()
 
     def beat_at(self, path):
-        """The hub's own pages serve as the monitor."""
+        """Restarts the hub so that it sends its heartbeat to `path` on itself, which stands in for
+        a monitoring service."""
         self.restart("--heartbeat", self.hub.url + path)
 
     def take_staff_port(self):
@@ -108,7 +110,8 @@ class HealthTest(TableTest):
         self.hub.ctl("backup", self.backups[-1])
 
     def grow_backup(self):
-        """Notes, as the hub does, that a kiosk has no room for the present copy."""
+        """Records in the database, as the hub would, that a kiosk has no room for the current
+        backup copy."""
         self.hub.stop()
         self.hub.execute("INSERT INTO meta(key, value) SELECT 'backup_no_room', value ->> 'id'"
                          " FROM meta WHERE key = 'backup_copy'")
@@ -229,7 +232,8 @@ class HealthTest(TableTest):
                  lambda: (self.follow(ID="chat"), ctl("channel", "test", "chat")), BESIDE_PAGE),
             Case("channel", "failing", "problem", lambda: self.let_channel_answer(Http(404)), "",
                  lambda: self.let_channel_answer(ACCEPT)),
-            # With a provider for calls, the example's rota has no number that can be dialled.
+            # Once a provider for phone calls is added, the alarm chain is broken, because the
+            # example's duty rota has no phone number that can be dialled.
             Case("alarm_chain", "broken", "problem", self.add_phones, "See Alarm check",
                  lambda: ctl("channel", "remove", "phones"), BESIDE_PAGE),
             Case("channel", "unconfirmed", "warning",
@@ -279,7 +283,9 @@ class HealthTest(TableTest):
                  lambda: self.file("-", 1, "灯不亮")),
             Case("offsite_journal", "old", "problem", as_it_is, "yizhan-journal.timer",
                  self.send_journal),
-            # A running hub would soon store a change at the wrong time, and then see no difference.
+            # The hub is stopped before the clock is set back. A running hub would soon store a
+            # change with the wrong time, and the clock would then no longer be behind its latest
+            # record.
             Case("clock", "behind", "problem", lambda: (self.hub.stop(), clocks.pass_s(0, -3600)),
                  "timedatectl", lambda: (clocks.pass_s(0, 3600), self.hub.start()), OUTSIDE),
             Case("clock", "behind", "problem", lambda: clocks.pass_s(0, -800 * DAY_S),
@@ -333,7 +339,8 @@ class HealthTest(TableTest):
             r'X\((\w+), "(\w+)"\)', header.partition("#define HEALTH_TROUBLE_LIST")[2])}
         cases = self.list_cases() + test_standbys.StandbysTest().list_cases()
         cases += test_versions.VersionsTest().list_cases()
-        # All faults that a kiosk reports of itself take the same way as these.
+        # All faults that a kiosk reports about itself are handled in the same way, so only these
+        # four have a test case.
         reported = {("kiosk", word) for word in ("paper_out", "screen_off", "screen_failed",
                                                  "no_security_updates")}
         self.assertEqual({case[:2] for case in cases}, listed | reported)

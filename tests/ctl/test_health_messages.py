@@ -1,4 +1,5 @@
-"""A real hub tells of its troubles once, of their end and of an outage, and sends a heartbeat."""
+"""Tests that a real hub reports each trouble once, reports its end and an outage, and sends a
+heartbeat."""
 
 import http.server
 import threading
@@ -67,7 +68,7 @@ class MessagesTest(StageTest):
         self.add_channels()
         everybody = ("group", "hook", "phones", "tech")
 
-        # Neither a passing trouble nor a new hub's missing backup is worth a message.
+        # Neither a trouble that is soon over nor a new hub's missing backup is worth a message.
         hub.ctl("offsite", "--failed", "a moment")
         self.pass_looks(1)
         hub.ctl("offsite", "--passed", "nas:copy")
@@ -128,7 +129,8 @@ class MessagesTest(StageTest):
         wait_until(lambda: 'check="heartbeat",trouble=""' in hub.get("/metrics")[1], "a heartbeat")
         self.assertEqual(monitor.paths, ["/ping/secret"] * 2)
 
-        # A hub that cannot serve falls silent, and says so at once where it still can.
+        # A hub that cannot serve stops its heartbeat, and reports that at once on the channels that
+        # still work.
         self.add_channels()
         with open(hub.db + ".damage", "w", encoding="utf-8") as note:
             note.write("page 7")

@@ -1,4 +1,4 @@
-"""A load must not break a station that its directory leaves out."""
+"""Loading content must not break a station that is missing from the loaded directory."""
 
 import contextlib
 import shutil

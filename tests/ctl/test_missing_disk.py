@@ -1,4 +1,5 @@
-"""A hub that has run never becomes a new one because its disk is missing."""
+"""Tests that a hub which has run before never starts afresh with an empty database because its disk
+is missing."""
 
 import itertools
 import shutil

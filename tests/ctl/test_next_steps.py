@@ -1,4 +1,5 @@
-"""After a retirement, a move or a downgrade, the station works on or is told what to do."""
+"""Tests that after a kiosk is retired or moved, or after a downgrade, the station keeps working or
+its staff are told what to do."""
 
 import json
 import re
@@ -78,7 +79,8 @@ class NextSteps(StageTest):
         self.assertEqual([row["station"] for row in self.hub.report("request")], ["demo"] * 2)
         expect(manager.get("/counter/requests"), "井盖松了")
 
-        # The log has words for every event that the manual lists.
+        # The staff page of sent messages must have a readable name for every event type that the
+        # API manual lists.
         expect(manager.get("/counter/ledger/messages"), "新诉求 · ")
         self.hub.stop()
         self.assertIn("equal to the live tables", self.hub.ctl("rebuild"))
@@ -109,7 +111,8 @@ class NextSteps(StageTest):
         kiosk.scan_until(home[1], lambda tree: tree.screen == "scan")
         kiosk.wait_online()
 
-        # With an empty data folder it is a new kiosk, and the refused code is still good.
+        # With an empty data folder the kiosk counts as new, and the enrolment code that was refused
+        # before still works.
         kiosk.stop()
         Path(kiosk.data).rename(kiosk.data + ".old")
         kiosk.station, kiosk.token = other, away[0]

@@ -30,7 +30,8 @@ class OffsiteScene(stage.StageTest):
             f"[far]\ntype = alias\nremote = {self.folder}/far\n")
 
     def back_up(self, place="far:my backups", status=0):
-        self.stage.clocks.pass_s(0, 1)  # Each backup needs its own name.
+        # Advance the clock by a second, so that each backup gets its own file name.
+        self.stage.clocks.pass_s(0, 1)
         done = subprocess.run(
             [Path(stage.ROOT, "assets/package/hub/yizhan-backup"), self.hub.db, self.local],
             env={**os.environ, "PATH": f"{self.tools}:{stage.BIN}:{os.environ['PATH']}",
@@ -49,7 +50,8 @@ class OffsiteScene(stage.StageTest):
 
 class Offsite(OffsiteScene):
     def spoil_after(self, program, verb, argument):
-        """After that command, the file that the shell expression `argument` names loses its end."""
+        """Wraps a program so that, after its command `verb`, the file that the shell expression
+        `argument` names is truncated."""
         real = shutil.which(program, path=f"{stage.BIN}:{os.environ['PATH']}")
         script = self.tools / program
         script.write_text(f'#!/bin/sh\n"{real}" "$@" || exit\n'
@@ -73,7 +75,8 @@ class Offsite(OffsiteScene):
         self.assertIn(TODAY + " passed a trial restore", self.hub.ctl("offsite"))
         self.stage.ctl("restore", str(self.far / TODAY), "--db", "new.db", "--recovery", self.code)
 
-        # A new machine has no local backups, and must not replace the copy that it came from.
+        # A new machine has no local backups, and its first backup must not overwrite the off-site
+        # backup that it was restored from.
         first = (self.far / TODAY).read_bytes()
         for file in self.local.iterdir():
             file.unlink()

@@ -1,4 +1,5 @@
-"""Stale files must not undo a publication, whatever was loaded in between."""
+"""Tests that loading outdated content files does not undo a change that staff have published,
+whatever was loaded in between."""
 
 import datetime
 import re
@@ -73,7 +74,8 @@ class Published(FormTest):
 
     def test_a_change_that_ran_out_returns_only_with_a_last_day(self):
         self.stage.clocks.set(NOON.replace(day=23))
-        self.load_another_station()  # ends the publication afterwards, as no hub is running
+        # No hub is running, so this load is what ends the expired publication.
+        self.load_another_station()
         self.assertFalse(self.has_new_phone())
         self.hub.ctl("load", stage.CONTENT, "--remove-station", "other")
         self.check_refused("restores an ended change at demo", self.fresh)

@@ -18,7 +18,8 @@ from ctl import test_restore
 from support.postgres_server import create_database
 
 OLDER_BIN = os.environ.get("YIZHAN_OLDER_BIN")
-# Release 0.9 has made these.
+# Release 0.9 made this recovery code, and OLDER_LOCK is the content of the hub's .recovery file for
+# it.
 OLDER_CODE = "DR99-9CZ1-6HNJ-EXFE-E9DV-3AB9-AS0H-HW6G"
 OLDER_LOCK = ("yizhan recovery 1\n"
               "cd965b34f777139e974f07c13c39276ce82d44e37479cdd3d38c0c0233252e3f\n"
@@ -38,7 +39,8 @@ def older_programs():
 
 @dataclasses.dataclass
 class Saved:
-    """An off-site backup with its parts, and the kiosks' copy, each in a folder of its own."""
+    """The backups saved under one recovery code: an off-site backup with its journal parts, and the
+    backup copy that kiosks hold, each in a folder of its own."""
 
     code: str
     booked: int
@@ -113,16 +115,19 @@ class ReplacedCode(test_restore.Scene):
             for machine, file in (f"off-site {n}", saved.backup), (f"kiosk {n}", saved.copy):
                 self.assertNotIn("incomplete", self.restore(machine, file, saved.code))
                 self.assertEqual(self.booked(), saved.booked)
-            # That machine has all that the code and its backup give away.
+            # A machine restored with one recovery code can open the backup files made under that
+            # code and earlier ones, but not those made under later codes.
             for m, other in enumerate(history):
                 for file in other.list_files():
                     self.assertEqual(self.opens(file, "--db", self.hub.db), m <= n, (n, file))
             self.assertTrue(self.opens(saved.backup, "--key", self.own.db + ".key"))
 
-        # The hub itself needs no code, which may have been replaced because it was lost.
+        # The original hub needs no recovery code to restore, which matters because the code may
+        # have been replaced after it was lost.
         self.restore(Path(self.own.db).stem, self.first.backup)
         self.assertEqual(self.booked(), self.first.booked if self.postgres else saved.booked)
-        # Nor does a new machine need the earlier code, if it has a later backup too.
+        # A new machine does not need the earlier recovery code either, if it also has a later
+        # backup.
         self.restore("all files", self.far / self.first.backup.name, self.code)
         self.assertEqual(self.booked(), self.first.booked)
         self.assertEqual(Path(self.hub.db + ".recovery").read_text(), self.lock.read_text())
@@ -141,7 +146,7 @@ class ReplacedCode(test_restore.Scene):
         self.assertIn("its backup key is not on this machine",
                       self.hub.ctl("unseal", str(copy), "no.db", check=False).stderr)
 
-        # Whatever the order of the restores, the later code stays in force.
+        # Whatever the order of the restores, the later recovery code stays in force.
         for code in self.code, OLDER_CODE:
             self.restore("old", backup, code)
             self.assertEqual(Path(self.hub.db + ".recovery").read_text(), self.lock.read_text())

@@ -1,4 +1,5 @@
-"""Bad days of a hub that takes bookings from phones, on the engine that the environment chooses."""
+"""Tests backup and restore after failures of a hub that takes bookings from phones, on the database
+engine that the environment chooses."""
 
 import html
 import http.client
@@ -33,7 +34,8 @@ class Scene(StationTest):
         self.trial = create_database(self.postgres) if self.postgres else ""
 
     def ask(self, path, fields=None):
-        """Returns status, text and location. Each request comes from another phone."""
+        """Sends an HTTP request to the hub, and returns the response's status, text and Location
+        header. Each request comes from another IP address, as from another phone."""
         self.requests += 1
         connection = http.client.HTTPConnection("127.0.0.1", self.hub.port, timeout=PATIENCE_S)
         self.addCleanup(connection.close)
@@ -45,7 +47,7 @@ class Scene(StationTest):
         return reply.status, reply.read().decode(), reply.getheader("Location", "")
 
     def book(self):
-        """Returns the path of the ticket's page."""
+        """Books a place as from a resident's phone, and returns the path of the ticket's page."""
         hidden = re.findall(r'<input type="hidden" name="([^"]+)" value="([^"]*)"',
                             self.ask(TOMORROW)[1])
         status, text, location = self.ask(TOMORROW, {
@@ -82,7 +84,8 @@ class Scene(StationTest):
         return sorted(self.far.glob("*.journal-*"))
 
     def loss(self):
-        """Returns restored_at, from, to, is_counted, bookings, requests and others."""
+        """Returns the hub's record of what the last restore lost, as the list [restored_at, from,
+        to, is_counted, bookings, requests, others]."""
         row, = self.hub.rows("SELECT value FROM meta WHERE key = 'restore_loss'")
         return [int(word) for word in row["value"].split()]
 
@@ -142,7 +145,7 @@ class BothEngines(Scene):
         self.assertEqual((status, "请重新预约" in text), (410, True))
         self.book()
 
-        # The new hub's history must not be appended to the old one's.
+        # The new hub's journal must not be appended to the old hub's off-site backup.
         self.send_journal(status=1)
         self.assertEqual(len(self.parts()), 3)
         self.finish(self.start_backup(self.hub))
@@ -293,7 +296,8 @@ class Sqlite(Scene):
         self.assertEqual((self.booked(), self.hub.get("/healthz")[0]), (3, 200))
         self.assertIn("have the disk checked", Path(self.hub.log).read_text("utf-8"))
 
-        # No write fails on a changed letter in an old row.
+        # Change one letter in an old row of the journal. No write would notice that, so only the
+        # check at the start can.
         self.hub.stop()
         journal = Path(self.hub.db + ".journal")
         journal.write_bytes(journal.read_bytes().replace(b'"via":', b'"via"!'))
@@ -336,7 +340,8 @@ class Sqlite(Scene):
         self.assertIn("unconfirmed", self.hub.ctl("staff", "list"))
         self.assertEqual(self.loss()[3:6], [1, 2, 0])
 
-        # Restoring what was set aside takes the mistake back, and keeps what was done since.
+        # Restoring the database that the mistaken restore set aside undoes that restore, and keeps
+        # what was done since.
         self.hub.start().stop()
         self.hub.ctl("staff", "add", "--id", "since", "--name", "小张", "--role", "head",
                      "--all-stations")
@@ -352,7 +357,8 @@ class Sqlite(Scene):
         self.hub.ctl("backup", "copy.db")
         self.book()
         self.hub.stop()
-        self.hub.ctl("staff", "end", "--id", "li")  # The journal does not learn of it.
+        # The hub is stopped, so this change does not reach the journal.
+        self.hub.ctl("staff", "end", "--id", "li")
         Path(self.hub.db).unlink()
         self.assertIn("NO RECORDS", self.hub.ctl("restore", "copy.db"))
         self.assertRegex(self.hub.ctl("staff", "list"), "li .*unconfirmed")
@@ -417,7 +423,7 @@ class Sqlite(Scene):
                                 lambda tree: "请重新预约" in tree.text())
         self.assertFalse(tree.has("ticket.cancel"))
 
-        # The places that the hub has lent this kiosk are nobody's entries.
+        # The ops that lent places to this kiosk must not be reported as lost entries.
         self.hub.wait_report("op", kind="grant")
         self.hub.stop()
         said = self.hub.ctl("restore", str(self.far / BACKUP), "--no-journal")

@@ -1,5 +1,5 @@
-"""A backup gives nothing away, and no changed one is restored, on the engine that the environment
-chooses."""
+"""Tests that an encrypted backup reveals nothing and that a tampered one is not restored, on the
+database engine that the environment chooses."""
 
 import os
 import shutil
@@ -16,7 +16,8 @@ HEAD, CHUNK = 120, 65536 + 17
 
 
 def spoil(good):
-    """Yields the file with a change in each field of its head, in its keys and in its chunks."""
+    """Yields (description, bytes) for damaged versions of an encrypted backup: changed in each
+    header field, in its keys or in its chunks, cut short, extended or reordered."""
     first = HEAD + int.from_bytes(good[80:88], "big")
     ends = range(first, len(good), CHUNK)
     for at in (*range(0, HEAD, 8), 87, 95, HEAD + 50, first, ends[-1], len(good) - 1):
@@ -43,7 +44,8 @@ class BothEngines(Scene):
         self.assertEqual(find_secrets(files, {MARKER.encode(), *list_secrets(self.hub)}), [])
         self.assertEqual(list(self.folder.glob("*.sealing")), [])
 
-        # The backup alone and the code are enough, also for other tools.
+        # The backup file and the recovery code alone are enough to decrypt it into a plain database
+        # that other tools can read.
         alone = shutil.copy(self.far / BACKUP, self.folder / "alone.db")
         self.assertIn("--recovery -", self.stage.ctl("unseal", alone, "no.db", "--key", "none",
                                                      check=False).stderr)
@@ -53,7 +55,8 @@ class BothEngines(Scene):
         self.assertEqual(plain, (self.folder / "by key.db").read_bytes())
         self.assertTrue(plain.startswith(b"PGDMP" if self.postgres else b"SQLite"))
 
-        # Whoever holds the storage can write a plain part, but must not be believed.
+        # An attacker with access to the storage could write an unencrypted journal part, so a
+        # restore must not trust one.
         part = self.parts()[1]
         self.hub.ctl("unseal", str(part), "plain part")
         self.assertIn("book", [row["kind"] for row in rows(self.folder / "plain part",

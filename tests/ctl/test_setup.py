@@ -72,7 +72,7 @@ class Setup(stage.StageTest):
 
     def test_doctor_names_what_is_left_to_do(self):
         def diagnose():
-            return self.ctl("doctor", status=1)  # The hub never runs.
+            return self.ctl("doctor", status=1)  # In this test the hub never runs, so doctor fails.
 
         self.ctl("setup", *ANSWERS[:3], f"https://127.0.0.1:{stage.free_port()}")
         self.assertRegex(diagnose(), "never been started.*\n.*Start the hub")
@@ -119,7 +119,8 @@ class Setup(stage.StageTest):
         self.ctl("load", stage.CONTENT)
         with subprocess.Popen([Path(stage.BIN, "yizhan-hub"), "--db", self.data / "hub.db",
                                "--listen", "127.0.0.1:0"], stdout=subprocess.PIPE) as hub:
-            self.assertIn(b"listening", hub.stdout.readline())  # It has made its keys.
+            # The hub has made its keys once it says that it is listening.
+            self.assertIn(b"listening", hub.stdout.readline())
             hub.terminate()
         self.ctl("channel", "add", "--id", "hook", "--kind", "webhook", "--url",
                  "https://hook.invalid/in")

@@ -1,4 +1,4 @@
-"""A member of staff at a browser, as the crawler sees the pages."""
+"""The HTTP client with which the crawler browses the staff pages as one staff member."""
 
 import functools
 import html
@@ -20,7 +20,8 @@ from writer import choose, make_png, takes_text  # noqa: E402
 
 # The editor's previews are left out, because another program draws them.
 LINK = re.compile(r'<(?:a|img)\b[^>]*? (?:href|src)="((?:/counter(?!/preview/)|\?)[^"#]*)')
-# A <code> element holds an address or a command that is meant to be copied.
+# Matches the markup that is stripped to get a page's text. <code> elements go entirely, because
+# they hold an address or a command that is meant to be copied.
 MARKUP = re.compile(r"<(svg|code|pre|textarea)\b.*?</\1>|<[^>]*>", re.DOTALL)
 
 
@@ -42,7 +43,8 @@ class CrawledPage(FullPage):
 
     @property
     def source(self):
-        """All that was sent as text, which includes attributes and the cells of a workbook."""
+        """Returns all text of the response, including HTML attributes and the cells of a
+        workbook."""
         if not self.body.startswith(b"PK\3\4"):
             return self.markup or self.body.decode(errors="replace")
         with zipfile.ZipFile(io.BytesIO(self.body)) as book:
@@ -62,7 +64,7 @@ class CrawledPage(FullPage):
 
 
 class Member(Client):
-    """login: the fields of the form for signing in, and the cookies."""
+    """`login` holds the fields of the sign-in form, and the cookies."""
 
     page_class = CrawledPage
 
@@ -73,12 +75,14 @@ class Member(Client):
         self.on_request = self.on_answer = lambda *_: None
 
     def exchange(self, *request):
-        """Keeps the connection, and makes a new one if the hub has closed an idle one."""
+        """Sends a request on the kept connection, and reconnects if the hub has closed it as
+        idle."""
         was_open = self.connection.sock is not None
         try:
             self.connection.request(*request)
             answer = self.connection.getresponse()
-            # A warden signs in again with the second cookie, which is that of her linked phone.
+            # Every cookie is kept, because a building rep (warden) signs in again with the second
+            # one, which identifies the linked phone.
             for cookie in answer.headers.get_all("Set-Cookie", ()):
                 self.cookies.update([cookie.partition(";")[0].split("=", 1)])
             return answer, answer.read()

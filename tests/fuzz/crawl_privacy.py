@@ -21,7 +21,8 @@ WORD = re.compile(r"[一-鿿]{3,}")
 class Privacy:
     def __init__(self, hub, db):
         self.db, self.log, self.last = db, OpLog(hub, None), 0
-        self.holders = collections.defaultdict(list)  # a text: the ops whose envelopes have it
+        # Maps each personal text to the ops whose encrypted envelopes contain it.
+        self.holders = collections.defaultdict(list)
         self.public = "".join(row[0] for row in db.execute("SELECT body FROM content"))
         self.allowed = 0
         self.catch_up()
@@ -51,12 +52,14 @@ class Privacy:
                           " WHERE person = ? AND closed_at = 0", person)
 
     def is_in_danger(self, person, path):
-        """Whether any officer of the station may have to go to the door."""
+        """Returns whether the resident may be the subject of an emergency or an alert, so that any
+        community worker of the station may have to go to the door."""
         response = self.first("SELECT body ->> 'word' FROM op WHERE kind = 'respond'"
                               " AND code = 'accepted' ORDER BY n DESC")
         if response and response[0] and re.search(r"/ledger(/response|$)", path):
             return True
-        # An alert can come from a curtain, a call or a sensor. Its timing is not worked out here.
+        # An alert can come from a watched curtain, a daily call or a sensor. Having any of these
+        # counts here, whether or not an alert is due.
         return bool(self.first(
             "SELECT 1 FROM care_entry WHERE person = ?1 AND way <> 'visit' UNION ALL"
             " SELECT 1 FROM care_silence WHERE person = ?1 UNION ALL"
@@ -64,7 +67,8 @@ class Privacy:
             " AND body ->> 'care' NOT LIKE '%visit'", person))
 
     def has_task(self, member, person):
-        """Whether this colleague may have a task that gives her the name and phone numbers."""
+        """Returns whether this colleague may have a task that shows the person's name and phone
+        numbers."""
         name = member["id"]
         return (self.is_on_rota(name) and self.is_in_danger(person, "") or self.first(
             "SELECT 1 FROM care_entry WHERE person = ?1 AND member = ?2 AND result = 'going'"
@@ -78,7 +82,8 @@ class Privacy:
                           name)
 
     def is_called_to(self, member, person):
-        """Whether a whistle gives this colleague the phone numbers."""
+        """Returns whether an open alarm about the person lets this colleague see the phone
+        numbers."""
         return (member["role"] == "officer" or self.is_on_rota(member["id"])) and self.first(
             "SELECT 1 FROM care_event e JOIN alarm a ON a.id = e.ref"
             " WHERE person = ? AND closed_at = 0", person)
@@ -137,7 +142,8 @@ class Privacy:
             ("offer_", "volunteer", "roster_", "supplement"))
 
     def find_forbidden(self, name, page):
-        """Yields (text, kind of op) for what the page shows and this member may not read."""
+        """Yields (text, kind of op) for each personal text that the page shows although the staff
+        member `name` may not read it."""
         self.catch_up()
         source, member = page.source, self.first("SELECT * FROM member WHERE id = ?", name)
         texts = {re.sub(r"\W", "", text) for text in NUMBER_OR_TYPED.findall(source)}

@@ -1,4 +1,5 @@
-"""The station that is crawled: the demo's history, and two of the records that it lacks."""
+"""Prepares the station that is crawled: the demo's history, plus some records that the demo
+lacks."""
 
 import datetime
 import json
@@ -20,10 +21,10 @@ STAFF = {"crawl-greeter": "--role greeter --station demo",
          "crawl-head": "--role head --station demo",
          "crawl-neighbour": "--role head --station riverside",
          "crawl-chief": "--role head --all-stations"}
-# Each officer has three elders in building 3 of this estate.
+# The housing estate of each community worker, who has three elders in its building 3.
 ESTATES = {"crawl-officer": ("fangji", "纺机新村"), "crawl-colleague": ("wutong-2", "梧桐里二区")}
 ELDERS = ("臧佩瑶", "郗蕙芷", "訾韫珂", "逄淑珩", "乜婉琮", "亓素璇")
-# Every crawl begins after this, however long the preparation took.
+# Every crawl sets the hub's clock to this time or later, however long the preparation took.
 PREPARED = MORNING + datetime.timedelta(minutes=15)
 
 
@@ -41,7 +42,9 @@ class Preparation:
         neighbour = pathlib.Path(hub.content, "riverside/station.yaml")
         neighbour.write_text(re.sub("(?m)^station:$", "station:\n  counter_page: true",
                                     neighbour.read_text("utf-8")), "utf-8")
-        hub.stage.clocks.set(MORNING)  # The history depends on the minute at which it ends.
+        # The clock is fixed, because the demo's generated history depends on the minute at which it
+        # ends.
+        hub.stage.clocks.set(MORNING)
         sample.make_history(hub.db, hub.content).check_returncode()
         self.import_table(register(residents))
         for (name, options), surname in zip(STAFF.items(), "李赵孙郑冯韩", strict=True):
@@ -65,7 +68,8 @@ class Preparation:
         return member.press(member.open(LEDGER + path), "part", part, typed)
 
     def enrol_kiosk(self):
-        """Staff can file requests only at a station that has a kiosk. It need not run."""
+        """Enrols a kiosk, because staff can file requests only at a station that has one. The kiosk
+        need not run."""
         self.head.send("POST", "/v1/enroll", json.dumps({
             "v": 1, "secret": self.hub.enrol().split(".")[1],
             "key": os.urandom(32).hex(),
@@ -150,7 +154,8 @@ def prepare(folder, residents):
 
 
 def start_copy(stage, folder):
-    """Returns a running hub, its members, and the pages to begin with."""
+    """Starts a hub from a copy of the prepared folder. Returns the hub, a client for each staff
+    member, and the pages to begin crawling at."""
     shutil.copytree(folder, stage.folder, dirs_exist_ok=True)
     kept = json.loads(pathlib.Path(folder, "crawl.json").read_text("utf-8"))
     hub = make_hub(stage).start()

@@ -28,15 +28,19 @@ from crawl_privacy import TYPED, Privacy
 from plain_client import register
 
 RECORD = re.compile(r"\b(?:[0-9a-f]{32}|\d{3}[0-9A-Z]{7})\b")
-# A record's id, an id that the editor made, an address, and a text whose value is missing.
+# Matches internal text that a page must not show: a record's id, an id that the editor made, an
+# address, or a placeholder whose value is missing.
 RAW = re.compile(r"[0-9a-f]{32}|\b[a-z_]+-[0-9a-f]{8,}|(?<![\w.])/counter\S*|\(null\)|\{\d\}"
                  r"|(?<![\w./])[a-z_]{3,}/[a-z_]{3,}[\w/.-]*", re.ASCII)
 HYPHENATED = re.compile(r"(?<![a-z] )\b[a-z]+(?:-[a-z0-9]+)+\b(?! [a-z])|\b(?:g|rs)\d\b", re.ASCII)
-# A public address is there to be copied, and yizhanctl takes an account's id.
+# Matches raw text that is shown on purpose: a public address, which is there to be copied, and an
+# account's id, which yizhanctl needs.
 MEANT = re.compile(r"(?i)https?://\S+|账号\s+[a-z-]+")
-# With an account at a provider, the hub would send messages beyond this machine.
+# Matches the forms that add a provider's account. They are never sent, because the hub would then
+# send messages beyond this machine.
 ADDS_CHANNEL = re.compile(r"messages/.")
-# The pages' scripts ask for these, or no link leads to them at this station.
+# The crawler cannot find these addresses by itself: only scripts request them, or no link leads to
+# them at this station.
 UNLINKED = ("/", "/alerts", "/here", "/entry/0", "/jot",
             "/care_files", "/programmes", "/updates", "/setup", "/setup/done",
             "/ledger/people/search", "/ledger/people/at/fangji/3", "/ledger/people/needs/old-alone")
@@ -53,13 +57,14 @@ class Crawler:
         self.random, self.privacy = random.Random(seed), Privacy(hub, db)
         self.ids = {row[0] for row in db.execute(
             "SELECT id FROM content UNION SELECT id FROM member")}
-        self.offers = collections.defaultdict(dict)  # section: pattern: member: Offer
+        # The links found so far, as offers[section][pattern][member] = Offer.
+        self.offers = collections.defaultdict(dict)
         self.tried, self.statuses = collections.Counter(), collections.Counter()
         self.recent, self.findings, self.pairs = collections.deque(maxlen=12), {}, set()
         self.pattern_of = functools.lru_cache(None)(self.pattern_of)
         self.texts = self.changes = 0
         self.checks_text, self.route_of = True, {}
-        # These forms would end the crawler's own logins.
+        # Matches the URLs of the forms that would end the crawler's own logins.
         self.locks_out = re.compile(
             r"^/counter/(unlink|in$|link/|admin/(staff|renew|end|badge)/(%s))"
             % "|".join(member.name for member in members))
@@ -87,15 +92,17 @@ class Crawler:
             self.report("personal data", member, page.path, "%s, from an op %s" % (text, kind))
         text = MEANT.sub("", page.text)
         raw = RAW.findall(text)
-        if '<html lang="zh' in page.markup:  # Some ids are English words.
+        # Only Chinese pages are checked here, because some ids are ordinary English words.
+        if '<html lang="zh' in page.markup:
             raw += [word for word in HYPHENATED.findall(text) if word in self.ids]
         for word in raw[:1]:
             text = " ".join(text.split())
             self.report("raw id", member, page.path, text[max(text.find(word) - 30, 0):][:100])
 
     def is_refused(self, member, link, page):
-        """A ledger refuses a page by showing one above it, or the list of all pages. Choosing a
-        station with at/STATION rightly leads to that list."""
+        """Returns whether the hub refused to show the link's page. Pages under /counter/ledger
+        refuse without an error status, by showing a parent page or the list of all pages. Choosing
+        a station with at/STATION rightly leads to that list."""
         path, mark, query = link.partition("?")
         if page.status >= 400 or not re.match("/counter/ledger/(?!at/)", path):
             return page.status >= 400
@@ -110,7 +117,8 @@ class Crawler:
                    for n in range(4, len(steps) + 1))
 
     def follow(self, member, offer):
-        """A refusal counts only if the member is still offered the link, since records change."""
+        """Opens the link. A refusal is a fault only if the member is still offered the link,
+        because records change during the crawl."""
         self.count(member, self.pattern_of(offer.link))
         self.pairs.add((member.name, self.pattern_of(offer.link)))
         page = member.open(offer.link)
@@ -123,7 +131,8 @@ class Crawler:
     # ---- choosing ----
 
     def pattern_of(self, link):
-        """What the addresses of one kind of page have in common."""
+        """Returns the link with its ids and numbers replaced by *, so that all addresses of one
+        kind of page give the same pattern."""
         path, _, query = link.partition("?")
         asked = dict(urllib.parse.parse_qsl(query))
         steps = re.split(r"[/.]", path + "/" + asked.get("open", ""))
@@ -142,13 +151,14 @@ class Crawler:
         for link in page.offered:
             if "lang=" not in link:
                 alike[self.pattern_of(link)].append(link)
-        share = self.random.random() ** 2  # Lists begin with the records that are still open.
+        # Squaring favours the start of a list, where the records that are still open come first.
+        share = self.random.random() ** 2
         for pattern in alike.keys() - self.route_of.keys():
             self.route_of[pattern] = self.routes.find("GET", alike[pattern][0])
         return {pattern: links[int(share * len(links))] for pattern, links in alike.items()}
 
     def list_forms(self, page):
-        """A form counts once for each of its buttons."""
+        """Returns the page's forms, with a separate entry for each button of a form."""
         forms = {}
         for form in page.forms:
             for button in form.buttons or [()]:
@@ -173,8 +183,10 @@ class Crawler:
         return not self.tried[self.route_of.get(key)]
 
     def pick(self, member, keys):
-        """One that this member, and then the others, have tried least. A hash breaks ties, so the
-        choice does not depend on the order of a list, which the hub's random ids can change."""
+        """Picks the link pattern or form in `keys` to try next: one with an untried route, else the
+        one that this member, and to a lesser degree all members, have tried least. A hash breaks
+        ties, so the choice does not depend on the order of a list, which the hub's random ids can
+        change."""
         def rank(key):
             chance = hashlib.blake2s(b"%d %s" % (self.seed, key.encode())).digest()[0] / 200
             return (not self.has_new_route(key),
@@ -182,7 +194,8 @@ class Crawler:
         return min(keys, key=rank)
 
     def pick_offer(self, member):
-        """Two in three are of the member's own links."""
+        """Picks a link to follow. Two times in three, the choice is limited to links that this
+        member's own pages showed."""
         owners = {member} if self.random.random() < 0.67 else set(self.members)
         sections = {name: found for name, patterns in self.offers.items() if (found := [
             pattern for pattern, offers in patterns.items() if not owners.isdisjoint(offers)])}
@@ -213,7 +226,8 @@ class Crawler:
         return answer_form(form, self.random, self.make_text)
 
     def submit(self, member, form, values):
-        """Returns None for a form that must not be sent."""
+        """Submits the form and returns the resulting page. Returns None instead if the form would
+        lock the crawler out or add a message channel."""
         unlinks = form.action == "/counter/out" and "badge" not in member.login["fields"]
         if unlinks or self.locks_out.search(form.action) or ADDS_CHANNEL.search(
                 repr([values.get("at"), values.get("open")])):
@@ -229,7 +243,8 @@ class Crawler:
             self.follow(member, Offer(link, None, None))
 
     def send(self, member, form):
-        """After a change, two others open the page that it led to."""
+        """Submits the form. If it changed something, two other members open the page that it led
+        to."""
         before = self.find_last_change()
         page = self.submit(member, form, self.answer(form))
         if page and page.status == 403:
@@ -241,11 +256,13 @@ class Crawler:
         return page and self.collect(member, page)
 
     def pick_member(self):
-        """Wardens, who come last, have few pages."""
+        """Picks a random staff member. The last two, who are building reps, are picked rarely
+        because they have few pages."""
         return self.random.choices(self.members, (4, 6, 5, 8, 3, 4, 1, 1))[0]
 
     def pick_start(self):
-        """Every other errand begins at a route that nobody has tried, as long as there is one."""
+        """Returns the member and the link with which a walk begins. Half of the walks begin at a
+        route that no member has tried, as long as there is one."""
         member = self.pick_member()
         new = {pattern: offers for patterns in self.offers.values()
                for pattern, offers in patterns.items() if self.has_new_route(pattern)}
@@ -255,7 +272,8 @@ class Crawler:
         return offer.member, offer
 
     def run_errand(self):
-        """Opens a page, and goes on with the forms and links in its main part."""
+        """Makes one random walk: opens a page, and goes on with the forms and links in its main
+        part."""
         member, offer = self.pick_start()
         page = self.follow(member, offer)
         for _ in range(self.random.choice(ERRAND_STEPS)):

@@ -33,8 +33,8 @@ static void try_parsers(const char *text)
     }
 }
 
-/* The first line is an address, in which @ stands for a request's number. With more lines the call
- * is a POST, and they are its body. */
+/* Makes one API call from the input. Its first line is the URL path, in which @ stands for a
+ * request's ticket number. With more lines the call is a POST, and they are its body. */
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t len)
 {
     if (ticket == nullptr) {

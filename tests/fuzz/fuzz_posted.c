@@ -23,7 +23,8 @@ static void check_form(const char *type, const char *body, size_t len, struct ar
     assert(utf8_is_valid(text, strlen(text)) && strpbrk(text, "\r\n") == nullptr);
 }
 
-/* The input is what a phone posts, in both encodings, and also each of its headers. */
+/* Parses the input as a form that a phone has posted, both URL-encoded and multipart, and also as
+ * each of its headers. */
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t len)
 {
     SCOPED_ARENA arena = {};

@@ -7,7 +7,8 @@
 
 #include "service/public/report_code.h"
 
-/* A code that is read is written as the same text in capitals, so it has only one spelling. */
+/* Checks that each report code, which is in a poster's link, has only one spelling: a text that
+ * parses must be written back as the same text in capitals. */
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t len)
 {
     char text[512], written[REPORT_CODE_SIZE];

@@ -34,8 +34,9 @@ STEPS = ["", ".", "..", "-", "0", "-1", "1", "7", "255", "65536", "2147483647", 
 TEXTS = ["", " ", "王", "王秀英", "13800000001", "8:30", "2400", "\"'<b>&\\", "%s%n", "\n\r\t", "\0",
          b"\xff\xfe", b"\xe7\x8e", "\u202e\u200b", "😀" * 200, "王" * 200, "王" * 1700, "9" * 300,
          "a" * 5000, "{1}{9}", "a" * 20000]
-# A head that fills libmicrohttpd's 16 KiB buffer never reaches the routes. The library refuses it,
-# or drops the connection without an answer. Each argument of the query takes room there too.
+# An HTTP request head that fills libmicrohttpd's 16 KiB buffer never reaches the routes. The
+# library refuses it, or drops the connection without a response. Each argument of the query takes
+# room there too.
 NEARLY_TOO_LONG = 14000
 ARGUMENT_BYTES = 64
 # Some seeds begin in the evening or days later, when visits and requests are overdue.
@@ -100,7 +101,7 @@ class Fuzzer:
 
 
 def run_seed(station, seed, steps, routes):
-    """Returns whether the seed found nothing."""
+    """Runs the crawl for one seed, and returns True if it found no fault."""
     later = datetime.timedelta(hours=HOURS_LATER[seed % len(HOURS_LATER)])
     with Stage(crawl_station.PREPARED + later) as stage:
         hub, members, pages = crawl_station.start_copy(stage, station)
@@ -110,7 +111,9 @@ def run_seed(station, seed, steps, routes):
         try:
             with contextlib.closing(db):
                 crawler.crawl(pages, steps * 3 // 4)
-                crawler.checks_text = False  # The fuzzer types ids and paths into the forms.
+                # Pages are not checked for raw ids and paths here, because the fuzzer itself types
+                # such text into the forms.
+                crawler.checks_text = False
                 crawler.repeat(Fuzzer(crawler).step, steps // 4)
             status, log = hub.stop(), stage.tail(hub.log, 10 ** 6)
             if status != 0 or "too much memory" in log or "runtime error: " in log:

@@ -1,5 +1,5 @@
-/* An answer that leaves after a pause keeps its connection. The server may end during a pause, also
- * if the client has left. */
+/* Tests that an HTTP response which is sent after a pause keeps its connection, and that the server
+ * can be stopped during a pause, also if the client has left. */
 #include <stdatomic.h>
 
 #include "client.h"

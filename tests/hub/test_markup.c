@@ -1,4 +1,4 @@
-/* The HTML layer escapes each value for its place. */
+/* Tests that the HTML layer escapes each value as its place in the markup requires. */
 #include "base/scope.h"
 #include "core/i18n/msg/hall.h"
 #include "hub/html/components.h"

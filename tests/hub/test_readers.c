@@ -1,4 +1,4 @@
-/* The reader threads: a slow job holds up its own lane and nothing else. */
+/* Tests that a slow job on the reader threads delays only the jobs in its own queue (lane). */
 #include <semaphore.h>
 #include <stdatomic.h>
 
@@ -11,10 +11,12 @@
 #include "support/folder.h"
 
 struct task {
-    struct reader_job job; /* first, so that one leads to the other */
-    sem_t *gate;           /* NULL: it does not wait */
+    /* This member comes first, so that a pointer to it can be cast to the enclosing struct. */
+    struct reader_job job;
+    sem_t *gate; /* The job waits for this semaphore, unless it is NULL. */
     atomic_int *clock;
-    atomic_int began, ended; /* by the clock; 0: not yet */
+    /* When the job began and ended by the test's clock, or 0 if it has not yet. */
+    atomic_int began, ended;
 };
 
 static void run_task(struct reader_job *job, struct store *reader)

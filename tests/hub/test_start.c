@@ -1,5 +1,5 @@
-/* A hub's start takes as many steps of SQLite with a long log of ops as with a short one, and
- * /metrics never shows a part of the count of ops. */
+/* Tests that starting the hub takes as many SQLite steps with a long op log as with a short one,
+ * and that /metrics never shows a partial count of ops. */
 #include <string.h>
 
 #include "base/str.h"
@@ -18,7 +18,7 @@
 constexpr int MANY_OPS = 3 * OP_COUNT_ROUND + 7;
 constexpr int WHY_SIZE = 512;
 
-/* The parts that src/hub/main.c makes before it listens. */
+/* The components that src/hub/main.c creates before the hub listens. */
 struct started {
     struct hub_data data;
     struct hub *hub;
@@ -95,9 +95,11 @@ static void test_count(struct started *started)
     CHECK_INT(status, OK);
     CHECK_INT(tally.counts[OP_BOOK][VERDICT_ACCEPTED], MANY_OPS);
     CHECK_INT(tally.counts[OP_PUBLISH][VERDICT_ACCEPTED], 1);
-    CHECK(count_steps(started) > before + OP_COUNT_ROUND); /* so a scan shows in the steps */
+    /* This proves that a scan of the ops would be visible in the count of SQLite steps. */
+    CHECK(count_steps(started) > before + OP_COUNT_ROUND);
 
-    /* A monitor that asks rarely still gets the count every time. */
+    /* A monitor that reads /metrics rarely, after more than OP_COUNT_ROUND new ops, still gets the
+     * full count of ops. */
     add_ops(started->data.store, OP_COUNT_ROUND + 1);
     CHECK_INT(op_count_read(count, reader, &tally), OK);
     CHECK_INT(tally.counts[OP_BOOK][VERDICT_ACCEPTED], MANY_OPS + OP_COUNT_ROUND + 1);
@@ -107,7 +109,9 @@ static void test_count(struct started *started)
 
 int main(void)
 {
-    constexpr int STEPS_MORE = 200; /* each start adds a run to the feed */
+    /* A start may take this many more SQLite steps than the one before, because each start records
+     * one more run of the hub for the feed. */
+    constexpr int STEPS_MORE = 200;
     char folder[FOLDER_SIZE], path[FOLDER_SIZE + 16];
     struct env env;
     struct started started = {};

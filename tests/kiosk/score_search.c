@@ -39,7 +39,7 @@ struct scorer {
     struct app *app;
     struct arena arena;
     bool shows_hits, is_heard;
-    bool is_timed; /* Each query is typed key by key. */
+    bool is_timed; /* If set, each query is typed key by key and timed. */
     int asked[FORMS], hits[FORMS], keys;
     int queries, right, lacking, lacking_right;
     double first_ms, slowest_ms, all_ms;
@@ -84,7 +84,7 @@ static bool is_wanted(struct scorer *scorer, const char *all, const struct searc
                                     hit->id)) != nullptr;
 }
 
-/* Returns whether it is right. A text that is left out is. */
+/* Returns whether the search gives the wanted result. An empty query counts as right. */
 static bool score(struct scorer *scorer, enum form form, const char *text, const char *wanted)
 {
     const struct finder *finder = &scorer->app->visit.finder;

@@ -1,4 +1,5 @@
-/* The sound check, and the acceptance test from its first step to its slip. */
+/* Tests the kiosk's sound check, and its hardware acceptance test from the first step to the
+ * printed slip. */
 #include "support/check.h"
 
 #include <stdio.h>
@@ -105,7 +106,8 @@ static void go_through_scanner_and_sound(struct world *world)
     play(world);
     check_pass(world, ACCEPT_SPEAKER, true);
     play(world);
-    check_pass(world, ACCEPT_HEADPHONES, false); /* no plug was noticed */
+    /* The kiosk did not detect any headphones being plugged in. */
+    check_pass(world, ACCEPT_HEADPHONES, false);
     world_event(world, (struct event){.kind = EVENT_HEADPHONES, .is_plugged = true});
     check_pass(world, ACCEPT_HEADPHONES, false);
     play(world);
@@ -123,7 +125,7 @@ static int64_t boot_number(void *ctx)
     return *(const int64_t *)ctx;
 }
 
-/* The program starts again, on the same or another start of the machine. */
+/* Restarts the program, optionally as if the machine had rebooted too. */
 static void restart(struct world *world, bool is_machine_too)
 {
     int64_t boot = 7;
@@ -155,19 +157,22 @@ static void test_all_steps(void)
     CHECK(world_tap(world, "#machine.acceptance"));
     go_through_screen_and_printer(world);
     go_through_scanner_and_sound(world);
-    check_pass(world, ACCEPT_HUB, false); /* it has none */
+    check_pass(world, ACCEPT_HUB, false); /* This kiosk has no hub. */
     CHECK(world_tap(world, "#accept.skip"));
     check_pass(world, ACCEPT_CLOCK, true);
     restart(world, true);
     check_pass(world, ACCEPT_KEYS, true);
-    check_pass(world, ACCEPT_POWER, false); /* that restart came before this step */
+    /* The earlier restart does not count for the power cut check, because it came before that check
+     * began. */
+    check_pass(world, ACCEPT_POWER, false);
     restart(world, false);
     check_pass(world, ACCEPT_POWER, false);
     restart(world, true);
     check_pass(world, ACCEPT_POWER, true);
     check_slip(world);
     CHECK(world_tap(world, "#redo.width"));
-    check_pass(world, ACCEPT_WIDTH, false); /* the earlier page does not count */
+    /* the test page that was printed earlier does not count when the check is repeated */
+    check_pass(world, ACCEPT_WIDTH, false);
     CHECK(world_tap(world, "#accept.fail") && world_tap(world, "#accept.print"));
     acceptance_file_keep("/nonexistent", &world->env, &world->app.acceptance);
     CHECK(world->app.acceptance.is_unsaved);

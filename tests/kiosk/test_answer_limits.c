@@ -1,4 +1,5 @@
-/* The kiosk and the web forms keep the limits that the content gives to an answer. */
+/* Tests that the kiosk and the web forms enforce the limits that the content sets for the answer to
+ * a form's question. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -15,7 +16,7 @@
 
 static const char form[] = "elder-fit";
 
-/* The form gets this question and a second one, and is opened. */
+/* Opens a request form with two questions. `question` holds the JSON members of the first. */
 static const struct request_kind *open_form(struct world *world, const char *question)
 {
     SCOPED_BUF members = {};
@@ -48,7 +49,8 @@ static const char *get_typed(const struct phone_in *call, const char *name)
     return str_equal(name, phone_in_name(call, &call->kind->fields[0], "")) ? call->typed : "";
 }
 
-/* Phones, the desk and the API share this reader. */
+/* Returns whether the web form accepts this text. Phones, the desk and the API share the parser
+ * that is used here. */
 static bool web_takes(struct world *world, const struct request_kind *kind, const char *text)
 {
     static struct draft draft;
@@ -73,7 +75,8 @@ static void test_longest_text(struct world *world)
         CHECK(world_tap(world, "#field.what.a"));
     }
     app_screen(&world->app)->key(&world->app, 0x7AD9, &world->effects);
-    app_screen(&world->app)->key(&world->app, 0x7AD9, &world->effects); /* one too many */
+    /* This is one character too many. */
+    app_screen(&world->app)->key(&world->app, 0x7AD9, &world->effects);
     CHECK_INT(utf8_count(draft->answers[0].text), MOST);
     CHECK(shows(world, "请来修站") && shows(world, "写满了，最多 500 字"));
     CHECK(intent_compose(draft, world->app.setup.catalogue, 0, &no_note, intent));
@@ -81,14 +84,15 @@ static void test_longest_text(struct world *world)
     free(intent);
 
     for (int i = 0; i < MOST; i++) {
-        buf_puts(&text, "𠮷"); /* four bytes */
+        buf_puts(&text, "𠮷"); /* This character takes four bytes in UTF-8. */
     }
     CHECK(web_takes(world, kind, text.data));
     buf_putc(&text, 'a');
     CHECK(!web_takes(world, kind, text.data));
 }
 
-/* A phrase is added whole, and she cannot go on until the text fits. */
+/* A tapped phrase is added whole even if it is too long, and the visitor cannot go on until the
+ * text fits. */
 static void test_too_long_a_text_is_kept(struct world *world)
 {
     open_form(world, "\"kind\":\"text\",\"max\":8,"
@@ -115,7 +119,8 @@ static void test_longest_name(struct world *world)
     CHECK_INT(utf8_count(world->app.visit.draft.contact.name), MOST);
 }
 
-/* In large type on a wide screen, the longest answer is higher than a page of the review. */
+/* In large type on a wide screen, the longest allowed answer is taller than one page of the form's
+ * review. All of it must still be shown. */
 static void test_long_answer_is_reviewed_whole(void)
 {
     constexpr int WIDTH = 1920;
@@ -139,7 +144,8 @@ static void test_long_answer_is_reviewed_whole(void)
         CHECK(next != nullptr);
         for (size_t i = 0; next != nullptr && i < list->n; i++) {
             const struct draw_cmd *cmd = &list->cmds[i];
-            /* The pager is below the right column only. */
+            /* The paging buttons are below the right column only, so the left one may reach further
+             * down. */
             int foot = next->box.y + (cmd->box.x < WIDTH / 2 ? next->box.h : 0);
             if (cmd->kind == DRAW_TEXT && str_starts(cmd->text.utf8, sign) &&
                 cmd->box.y + cmd->box.h <= foot) {
@@ -165,7 +171,7 @@ static void test_least_choices(struct world *world)
     CHECK(shows(world, "请选 2 到 3 样"));
     CHECK(world_tap(world, "#field.what.b") && goes_on(world));
 
-    /* A tile that names one option does not answer the question. */
+    /* A tile that preselects one option does not answer a question that needs at least two. */
     draft_begin_request(&world->app.visit.draft, kind);
     draft_settle(&world->app.visit.draft, kind, "what.a");
     CHECK(!world->app.visit.draft.answers[0].is_settled);
@@ -185,7 +191,8 @@ static void test_optional_takes_none_or_enough(struct world *world)
     CHECK(world_tap(world, "#field.what.a") && goes_on(world));
 }
 
-/* The content check lets this pass, and the form must not be a dead end. */
+/* The content check allows a minimum above the number of options, so the visitor must still be able
+ * to finish the form. */
 static void test_min_above_the_options(struct world *world)
 {
     open_form(world, CHOICES "\"required\":true,\"min\":5");

@@ -1,5 +1,5 @@
-/* The station card on the kiosk's screens: when it is used and forgotten, who can end it, and what
- * the hub keeps of it. */
+/* Tests the station card, which holds a visitor's details, on the kiosk's screens: when it is used
+ * and forgotten, who can end it, and what the hub keeps of it. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -56,7 +56,8 @@ static const char *screen(const struct stage *s)
     return app_screen_name(&s->world.app);
 }
 
-/* Taps these ids, on whichever page they are, and types what begins with a digit. */
+/* Performs the space-separated steps in `way`: types each word that begins with a digit, and taps
+ * the control with any other word as its id, on whichever page it is. */
 static void go(struct stage *s, const char *way)
 {
     for (size_t len = 0; *way != '\0'; way += len + (way[len] == ' ')) {
@@ -85,7 +86,7 @@ static void scan(struct stage *s, const char *text)
     world_event(&s->world, (struct event){.kind = EVENT_KEY, .key = EVENT_KEY_ENTER});
 }
 
-/* A new visitor, who scans this unless it is NULL. */
+/* Starts a new visit, in which the visitor scans `code` unless it is NULL. */
 static void come(struct stage *s, const char *code)
 {
     app_wipe(&s->world.app, SCREEN_HOME, &(struct effects){});
@@ -109,7 +110,8 @@ static const char *save(struct stage *s)
     return arena_strdup(&s->arena, s->world.app.visit.submission.answer.qr);
 }
 
-/* A card with a surname and a phone number. */
+/* Makes a station card with a surname and this phone number on the kiosk's screens. Returns the
+ * text of its QR code. */
 static const char *make_card(struct stage *s, const char *phone)
 {
     come(s, nullptr);
@@ -119,7 +121,7 @@ static const char *make_card(struct stage *s, const char *phone)
     return save(s);
 }
 
-/* The same with a door, and with one order. */
+/* Makes a card like make_card, adds a home address to it, and places one order. */
 static const char *make_full_card(struct stage *s, const char *phone)
 {
     const char *card = make_card(s, phone);
@@ -159,7 +161,8 @@ static void test_the_next_visitor_is_not_served_on_it(struct stage *s, const cha
 
     come(s, card);
     go(s, RICE);
-    world_wait(&s->world, CARD_IDLE_S * 1000); /* A form waits. */
+    /* The time after which an idle kiosk forgets a scanned card does not close an open form. */
+    world_wait(&s->world, CARD_IDLE_S * 1000);
     go(s, "submit nav.home");
     CHECK(last_ticket_has(s, "301") && shows(s, "#card.drop"));
     go(s, "visitor.rider menu.supplies item.heat-packs submit nav.home");
@@ -336,7 +339,8 @@ static void test_staff_put_a_ticket_on_it(struct stage *s)
 {
     struct slip_data list;
     const char *card = make_card(s, "13800000061");
-    come(s, nullptr); /* Her son orders with his own number. */
+    /* The card holder's son orders with his own phone number, without the card. */
+    come(s, nullptr);
     go(s, RICE " " DOOR " " NAME " 13800000062 contact.agree submit");
     const char *slip = arena_strdup(&s->arena, s->world.app.visit.submission.answer.qr);
     come(s, card);
@@ -382,13 +386,15 @@ static void test_she_puts_a_ticket_on_it_herself(struct stage *s)
     scan(s, filed.qr);
     CHECK(!shows(s, "#ticket.card"));
 
-    /* A finder of the slip keeps nothing once staff have voided it. */
+    /* Once staff have voided a ticket, a person who found its slip can no longer see it. */
     db_run(store_db(s->world.store), "UPDATE ticket SET voided_at = ?2 WHERE number = ?1", "si",
            filed.ticket, s->world.now + 1);
     come(s, card);
     CHECK(!shows(s, "还没人接"));
     db_run(store_db(s->world.store), "UPDATE ticket SET voided_at = 0 WHERE number = ?1", "s",
-           filed.ticket); /* No op has voided it, so a rebuild would not. */
+           /* The voiding is undone, because no op made it and the final rebuild from the op log
+            * would not repeat it. */
+           filed.ticket);
 }
 
 static void open_staff_page(struct stage *s, const char *id)
@@ -690,7 +696,8 @@ static void test_an_offline_card_renews_no_quota(struct stage *s)
     CHECK_INT(take_share(s, second), REASON_QUOTA);
 }
 
-/* Another kiosk sends an order whose voice note follows in parts. */
+/* Another kiosk sends an order with this card, whose voice note is so long that it follows the op
+ * in parts. */
 static void send_long_order(struct stage *s, const char *card)
 {
     static const char note[LONG_NOTE_LEN];
@@ -721,7 +728,7 @@ static void test_a_late_envelope_is_filled_unless_the_card_has_ended(struct stag
     CHECK_INT(count(s, "SELECT count(*) FROM stage"), 0);
 }
 
-/* The hub hears again of a door that it had accepted before it was restored. */
+/* Resends a card's home address that the hub had accepted before it was restored from a backup. */
 static void resend_door(struct stage *s, const char *card)
 {
     struct verdict recorded = {.code = VERDICT_ACCEPTED, .judged_at = s->world.now, .left = -1},
@@ -740,7 +747,8 @@ static void resend_door(struct stage *s, const char *card)
         OK);
 }
 
-/* A Card, its Door and an Errand come from three kiosks. `sample` is a card with a door. */
+/* A restored hub gets three ops from three kiosks in every order: a card (C), its home address (D)
+ * and a request made with it (E). `sample` is a card with a home address. */
 static void test_a_restored_hub_takes_any_order(struct stage *s, const char *sample)
 {
     static const char *const orders[] = {"CDE", "CED", "DCE", "DEC", "ECD", "EDC"};
@@ -932,7 +940,7 @@ static void test_enter_ends_a_name(struct stage *s)
     }
 }
 
-/* Staff make a move on the ticket that was just filed. */
+/* Makes a staff op of this kind on the ticket that was just filed. */
 static void move_last(struct stage *s, enum op_kind kind, const char *note)
 {
     struct apply_context context = {.arrived_at = s->world.now, .by_staff = true};
@@ -1098,7 +1106,8 @@ static void test_two_check_ins_name_their_events(struct stage *s, const char *ca
     }
 }
 
-/* This moves the clock to the day of the haircut. */
+/* Tests that a card's holder can check in to her booking with one touch. This test moves the clock
+ * on to the day of the haircut. */
 static void test_one_touch_checks_her_in(struct stage *s)
 {
     static const char arrived[] = "SELECT count(*) FROM booking WHERE state = 'checked_in'";

@@ -1,4 +1,5 @@
-/* The search and the forms in a crisis, at a station whose content has no word for one. */
+/* Tests the search and the forms with words of a personal crisis, at a station whose content lists
+ * no such words. */
 #include <string.h>
 
 #include "base/scope.h"
@@ -49,7 +50,8 @@ static void test_nothing_is_stored_or_sent(struct world *world)
     CHECK(world_tap(world, "#crisis.clear"));
     CHECK_STR(world->app.visit.finder.asked, "");
 
-    /* The remaining words reveal as much, although they are no crisis. */
+    /* After a deletion the query is no longer recognised as words of a crisis, but what remains is
+     * just as revealing, so it must not be recorded either. */
     search(world, "buxianghuo");
     CHECK(world_tap(world, "#key.delete"));
     world_type(world, "qq", 100);
@@ -66,7 +68,8 @@ static void test_nothing_is_stored_or_sent(struct world *world)
     CHECK_INT(count(world, "SELECT count(*) FROM op"), ops);
     CHECK_INT(count(world, counts), 0);
 
-    /* Only a visit without a crisis counts, together with its search and its sealed words. */
+    /* Only a visit without a crisis is counted in the usage statistics, together with its search
+     * and its encrypted words. */
     search(world, "qqvv");
     CHECK(world_end(world));
     CHECK_INT(count(world, counts), 3);

@@ -1,4 +1,5 @@
-/* The example station's pages offer a way on. It is Tuesday, 24 November 2026. */
+/* Checks that none of the example station's pages is a dead end. It is Tuesday, 24 November
+ * 2026. */
 #include <string.h>
 
 #include "base/scope.h"

@@ -48,7 +48,8 @@ static const char *whistle(struct world *world, const char *what, const char *wh
     return id;
 }
 
-/* Raises the alarm of a device in that estate, or with "" in the station. Returns its id. */
+/* Raises the alarm of a sensor in that housing estate, or in the station if `estate` is "". Returns
+ * the alarm's id. */
 static const char *set_off(struct world *world, const char *event, const char *estate,
                            struct arena *arena)
 {
@@ -95,7 +96,8 @@ static void test_other_alarms_only_ring(struct world *world, struct arena *arena
     const char *own = arena_printf(arena, "%s\n%s", station->area.zh, station->address.zh);
     struct alarm smoke;
 
-    /* A caller is told the address of the alarm, which is the station's only if it is there. */
+    /* The screen shows the address that a visitor should give when phoning for help. That is the
+     * station's address only if the alarm is in the station. */
     const char *id = set_off(world, "Button", "", arena);
     CHECK(world_tap(world, "#nav.alert"));
     CHECK(shows_words(world, own));
@@ -128,7 +130,9 @@ static void test_smoke_inside(struct world *world, struct arena *arena)
     CHECK(world_tap(world, "#nav.back"));
     CHECK_STR(app_screen_name(&world->app), before);
     CHECK(shows(world, MSG_DANGER_LEAVE));
-    world->app.visit.badge = BADGE_UNKNOWN; /* The bar has something else to say. */
+    /* An unknown badge gives the message bar something else to show, which must not displace the
+     * warning to leave. */
+    world->app.visit.badge = BADGE_UNKNOWN;
     world->app.is_stale = true;
     CHECK(shows(world, MSG_HELP_UNKNOWN) && shows(world, MSG_DANGER_LEAVE));
 
@@ -193,7 +197,8 @@ static void test_a_forgotten_alarm(struct world *world, struct arena *arena)
     CHECK(shows(world, MSG_ALARM_BAR) && !shows(world, MSG_DANGER_LEAVE));
 }
 
-/* Every screen reads the alarms, so of those that staff have left open it reads only the newest. */
+/* Of the alarms that staff have left open, only the newest are loaded, because every screen loads
+ * them. */
 static void test_many_forgotten_alarms(struct world *world, struct arena *arena)
 {
     const char *newest = nullptr;

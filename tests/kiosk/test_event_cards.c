@@ -4,7 +4,7 @@
 #include "kiosk/visitor.h"
 #include "service/public/short_code.h"
 
-/* Returns the size of the largest line that has these words, or 0. */
+/* Returns the font size in pixels of the largest line of text that contains these words, or 0. */
 static int find_size(struct world *world, const char *words)
 {
     const struct draw_list *list = app_frame(&world->app);
@@ -32,7 +32,8 @@ static void test_no_empty_day_is_offered(struct world *world)
 {
     begin(world, SCREEN_ACTIVITIES, "");
     CHECK(has(world, "day.4") && !has(world, "day.5") && has(world, "day.6"));
-    /* The daily class is listed once, and each of its days has it. */
+    /* The list of all days shows the daily class only once, and the list of a single day shows that
+     * day's session. */
     CHECK(has(world, "session.half-past-four.2026-11-24"));
     CHECK(!has(world, "session.half-past-four.2026-11-25"));
     touch(world, "day.1");
@@ -121,7 +122,7 @@ static void test_every_page_leads_to_her_bookings(struct world *world)
     CHECK_INT(app_location(&world->app)->screen, SCREEN_TICKETS);
 }
 
-/* Leaves the list with these two sessions, which may be the same. */
+/* Opens the list of events and removes all but these two sessions, which may be the same. */
 static void keep_sessions(struct world *world, const char *one, const char *other)
 {
     begin(world, SCREEN_ACTIVITIES, "");
@@ -136,7 +137,8 @@ static void keep_sessions(struct world *world, const char *one, const char *othe
     world->app.is_stale = true;
 }
 
-/* Counts the covers that take a sixth of the screen. None may be higher than 16:9. */
+/* Counts the cover pictures that fill more than a sixth of the screen, and checks that no cover is
+ * taller than 16:9. */
 static int count_large_covers(struct world *world)
 {
     const struct style *style = &world->app.style;
@@ -151,7 +153,8 @@ static int count_large_covers(struct world *world)
     return large;
 }
 
-/* A centre from the wizard has two events. */
+/* A centre made by the setup wizard has only two events. Their covers must grow to fill the
+ * page. */
 static void test_few_events_fill_the_page(int width_px, int height_px)
 {
     static struct world world;
@@ -162,7 +165,8 @@ static void test_few_events_fill_the_page(int width_px, int height_px)
     keep_sessions(&world, "calligraphy.2026-11-28", "calligraphy.2026-11-28");
     CHECK_INT(count_large_covers(&world), 1);
     CHECK(!has(&world, "days.all"));
-    /* Only its day leads to the second of these. */
+    /* With two sessions of one event, the second can be reached only through its day's button, so
+     * that button must be shown. */
     keep_sessions(&world, "half-past-four.2026-11-24", "half-past-four.2026-11-25");
     CHECK(has(&world, "day.1"));
     world_close(&world);

@@ -30,7 +30,8 @@ static const struct request_kind *kind_of(const struct world *world, const char 
     return catalogue_find_request(world->app.setup.catalogue, id);
 }
 
-/* From the page after the half days to the review. Each visitor has another number. */
+/* Fills in the form from the page after the choice of half days up to the review. Each visitor gets
+ * a different phone number. */
 static void give_door_and_phone(struct world *world)
 {
     char phone[sizeof "13900000000"];
@@ -75,7 +76,8 @@ static void test_the_promise_follows_the_answers(struct world *world)
     check_repair(world, "field.what.tap form.next", "周六 18:00 前", november(28, EVENING_S));
 }
 
-/* Kiosks of earlier releases offer every day. */
+/* Tests that chosen half days which are too early or too far ahead do not set a request's due time.
+ * Kiosks of earlier releases offer every day. */
 static void test_times_that_do_not_count(const struct world *world)
 {
     const struct catalogue *catalogue = world->app.setup.catalogue;
@@ -113,7 +115,8 @@ static void test_a_skipped_question_is_reached(struct world *world)
     CHECK(!has(world, "edit.words"));
     touch(world, "edit.when field.when.2 form.next");
     CHECK(shows(world, "12月1日 周二 12:00 前") && !has(world, "edit.when"));
-    /* An answer that brings up a question is not sent without the answer to that. */
+    /* If a changed answer brings up a new question, the form cannot be sent until that question is
+     * answered. */
     touch(world, "edit.1 field.what.other nav.back nav.back submit");
     CHECK(has(world, "field.words"));
 }
@@ -128,7 +131,8 @@ static void test_words_from_the_review_need_consent(struct world *world)
     CHECK_STR(app_screen_name(&world->app), "result");
     CHECK(prints(world, "楼道堆杂物") && !prints(world, "免费"));
 
-    /* A reprint by staff who do not handle the request has no token. */
+    /* A slip that is reprinted by staff who do not handle the request has no signed token in its QR
+     * code, so it must not offer to add photos. */
     CHECK_INT(public_switch_set(world->store, true), OK);
     CHECK(prints(world, "可以补照片"));
     world->app.visit.submission.answer.token[0] = '\0';
@@ -269,7 +273,8 @@ static size_t count_marks(struct world *world)
 static void test_a_grey_button_leads_to_what_is_missing(struct world *world)
 {
     begin(world, SCREEN_SESSION, "parlour.2026-11-27.1400");
-    world->app.setup.height_px = 1200; /* The page must be too low for all its questions. */
+    /* The screen is made too short to hold all questions of the page. */
+    world->app.setup.height_px = 1200;
     world->app.visit.type_scale = SCALE_LARGE;
     app_restyle(&world->app);
     for (int page = 0; page < PAGES_MAX && has(world, "guests.2"); page++) {
@@ -306,7 +311,8 @@ static void test_grey_buttons_outside_forms(struct world *world)
     CHECK_INT(count_marks(world), 0);
 }
 
-/* The colleagues are grey until a reason is chosen, and a touch on one leads to the reasons. */
+/* The staff buttons for passing a request to a colleague are grey until a reason is chosen, and
+ * tapping one leads to the list of reasons. */
 static void test_grey_buttons_of_staff(struct world *world)
 {
     begin(world, SCREEN_FORM, "street-light");
@@ -325,7 +331,8 @@ static void test_grey_buttons_of_staff(struct world *world)
     CHECK_INT(count_marks(world), marks - 1);
 }
 
-/* The contact is due on Wednesday. The desk is closed on Saturday afternoon. */
+/* Tests that these forms offer only half days after staff are due to contact the resident, which is
+ * on Wednesday. The desk is closed on Saturday afternoon. */
 static void test_times_follow_the_contact(struct world *world)
 {
     static const char *const forms[] = {"small-help",  "mediation", "heart-talk",
@@ -437,7 +444,8 @@ static void test_a_door_is_typed(struct world *world)
     CHECK(shows(world, "纺机新村 3 号楼 201 室"));
 }
 
-/* A card presets the ordinary consent in this way. */
+/* Health details need a separate consent even if the ordinary one is already given. The test
+ * presets that as a scanned card would. */
 static void test_health_has_a_separate_consent(struct world *world)
 {
     open_form(world, "escort");
@@ -455,7 +463,8 @@ int main(void)
     test_times_that_do_not_count(&world);
     test_holidays_are_not_offered();
     test_a_skipped_question_is_reached(&world);
-    world_wait(&world, 11 * 60 * 1000); /* A kiosk takes only so many requests in ten minutes. */
+    /* The wait avoids the kiosk's limit on requests per ten minutes. */
+    world_wait(&world, 11 * 60 * 1000);
     test_words_from_the_review_need_consent(&world);
     test_something_else_is_never_joined(&world);
     test_each_child_has_a_name(&world);

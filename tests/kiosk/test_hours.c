@@ -70,7 +70,8 @@ static void test_the_week(struct world *world)
     CHECK(shows(world, "现在有人值班，到 17:30") && shows(world, "电话 000-0101"));
     CHECK(world_tap(world, "#attract.hours"));
     CHECK(shows(world, "梧桐路 18 号") && shows(world, "11月30日"));
-    CHECK(shows(world, "8:30–12:00 有人")); /* Only the rota has this Saturday morning. */
+    /* These staffed hours on Saturday morning come only from the duty rota. */
+    CHECK(shows(world, "8:30–12:00 有人"));
     CHECK(prints(world, "11月28日", "8:30–12:00 有人") && prints(world, "11月29日", "没人值班"));
     CHECK(prints(world, "电话", "000-0101") && prints(world, "地址", "梧桐路 18 号"));
     CHECK(world_tap(world, "#opening.print"));
@@ -134,7 +135,7 @@ static void test_a_rest_stop(struct world *world)
 {
     begin_at(world, SCREEN_ATTRACT, TUESDAY, 15);
     CHECK(shows(world, "驿站正门") && shows(world, "约剩"));
-    CHECK(!shows(world, "急救药箱")); /* The station says nothing about one. */
+    CHECK(!shows(world, "急救药箱")); /* The station's content does not mention a first-aid kit. */
     CHECK(draws(world, "别处找") && !draws(world, "这里没有"));
     CHECK(world_tap(world, "#amenity.none.toilet"));
     CHECK(shows(world, "这里没有") && shows(world, "桥头的公厕"));

@@ -1,4 +1,5 @@
-/* The idle screen: its scene, what comes before the scene, and what it keeps to itself. */
+/* Tests the idle screen: its picture, what takes priority over the picture, and what it must not
+ * reveal. */
 #include <string.h>
 
 #include "base/scope.h"
@@ -84,14 +85,15 @@ static void test_an_unused_kiosk_shows_it(struct world *world)
     idle_at(world, (struct date){2027, 2, 2}, 10);
     CHECK(world_tap(world, "#attract.start"));
     world_wait(world, 600 * 1000);
-    CHECK_STR(app_screen_name(&world->app), "home"); /* --when-unused home */
+    /* With the option --when-unused home, the home screen stays. */
+    CHECK_STR(app_screen_name(&world->app), "home");
     world->app.setup.stays_home = false;
     CHECK(world_tap(world, "#nav.end"));
     world_wait(world, 59 * 1000);
     CHECK_STR(app_screen_name(&world->app), "home");
     world_wait(world, 2 * 1000);
     CHECK_STR(find_scene(world), "spring-festival");
-    /* Only the clock wakes it. */
+    /* The idle screen wakes only to update its clock, at the next full minute. */
     CHECK_INT(app_deadline_ms(&world->app),
               world->mono_ms + (MINUTE_S - world->now % MINUTE_S) * 1000);
     world_event(world, (struct event){.kind = EVENT_TOUCH_DOWN, .x = 540, .y = 700});
@@ -143,7 +145,7 @@ static void check_nothing_overlaps(struct world *world, const char *expected)
     }
 }
 
-/* Each bit of `form` is one choice. */
+/* Sets the language, type size and theme, each from one bit of `form`. */
 static void set_form(struct world *world, unsigned form)
 {
     struct visit *visit = &world->app.visit;

@@ -1,4 +1,5 @@
-/* Both menu targets open one catalogue, in which a service and its request share a tile. */
+/* Tests that the menu tiles for services and for requests open the same list, in which a service
+ * and its request form share one tile. */
 #include "support/check.h"
 
 #include <stdlib.h>
@@ -18,7 +19,7 @@ static bool shows(struct world *world, const char *id)
     return draw_find_id(app_frame(&world->app), id) != nullptr;
 }
 
-/* Counts the tiles on all pages whose id begins so. */
+/* Counts the tiles on all pages whose id begins with `id`. */
 static int count_tiles(struct world *world, const char *menu, const char *id)
 {
     int count = 0;
@@ -36,12 +37,15 @@ static int count_tiles(struct world *world, const char *menu, const char *id)
 
 static void check_everything_is_listed_once(struct world *world, const char *menu)
 {
-    CHECK_INT(count_tiles(world, menu, "item.haircut"), 1);      /* only a service */
-    CHECK_INT(count_tiles(world, menu, "item.street-light"), 1); /* only a request */
-    CHECK_INT(count_tiles(world, menu, "item.home-repair"), 1);  /* both, with one id */
-    CHECK_INT(count_tiles(world, menu, "item.heart-"), 1);       /* both, with two ids */
-    CHECK_INT(count_tiles(world, menu, "item.bath-home"), 1);    /* one choice of a request */
-    CHECK_INT(count_tiles(world, menu, "item.jot"), 0);          /* only for staff */
+    CHECK_INT(count_tiles(world, menu, "item.haircut"), 1);      /* This item is only a service. */
+    CHECK_INT(count_tiles(world, menu, "item.street-light"), 1); /* This item is only a request. */
+    /* This item is both a service and a request, with one id. */
+    CHECK_INT(count_tiles(world, menu, "item.home-repair"), 1);
+    /* This item is both a service and a request, with two ids. */
+    CHECK_INT(count_tiles(world, menu, "item.heart-"), 1);
+    /* This item is one option of a request. */
+    CHECK_INT(count_tiles(world, menu, "item.bath-home"), 1);
+    CHECK_INT(count_tiles(world, menu, "item.jot"), 0); /* This item is only for staff. */
 }
 
 static void test_both_targets_list_everything(void)
@@ -76,7 +80,7 @@ static void test_namesakes_share_a_filter(void)
     CHECK(world_tap(world, "#kind.talks") && !shows(world, "kind.law"));
     CHECK(shows(world, "item.law-advice") && shows(world, "item.appointment"));
 
-    /* Older content has fourteen different names. */
+    /* Imitate older content, whose fourteen categories all have different names. */
     struct catalogue older = *world->app.setup.catalogue;
     SCOPED_FREE struct category *categories = xalloc(older.categories_len * sizeof *categories);
     for (size_t i = 0; i < older.categories_len; i++) {
@@ -111,7 +115,8 @@ static void test_a_link_counts_before_a_name(void)
     CHECK(!is_paired[1] && is_paired[2]);
 }
 
-/* In large type the filters follow the entries, unless the visitor has just used them. */
+/* In large type the filter buttons come after the list's entries, unless the visitor has just used
+ * them. */
 static void test_filters_leave_the_first_page_to_the_entries(void)
 {
     SCOPED_FREE struct world *world = xalloc(sizeof *world);

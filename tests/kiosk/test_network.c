@@ -307,7 +307,9 @@ static void test_both_readings_are_tried(void)
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         int64_t before = world->network_requests;
         for (int try = 0; try < cases[i].tries; try++) {
-            scan(world, cases[i].code); /* The phone stays under the scanner. */
+            /* The same Wi-Fi QR code is scanned again, as when the phone stays under the
+             * scanner. */
+            scan(world, cases[i].code);
             CHECK(shows(world, "(W9)"));
             answer_join(world, cases[i].result);
         }

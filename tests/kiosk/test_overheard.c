@@ -1,4 +1,5 @@
-/* What bystanders hear of a ticket. tests/system/privacy listens for typed texts too. */
+/* Tests what bystanders hear when the kiosk reads a ticket aloud. tests/system/privacy also checks
+ * the speech for typed texts. */
 #include "base/str.h"
 #include "core/i18n/msg/tickets.h"
 #include "kiosk/app/speak.h"

@@ -1,6 +1,6 @@
-/* A visitor proves her phone number with a code, to cancel without her slip, to look up her
- * tickets, or to confirm a rider's card. The screens' questions go through a real sync session to
- * the hub, which shares its limits with the pages for phones. */
+/* Tests a visitor who proves her phone number with a code from a text message, to cancel without
+ * her slip, to look up her tickets, or to confirm a rider's card. The screens' queries go through a
+ * real sync session to the hub, which shares its rate limits with the pages for phones. */
 #include <string.h>
 
 #include "base/scope.h"
@@ -40,11 +40,12 @@ struct stage {
     struct world world;
     struct test_clock clock;
     struct test_hub hub;
-    struct test_kiosk line; /* carries the questions */
+    /* The sync connection that carries the screens' queries to the hub. */
+    struct test_kiosk line;
     char folder[FOLDER_SIZE];
     struct phone phone;
     struct arena arena;
-    const char *answer; /* the hub's last */
+    const char *answer; /* The hub's response to the last query. */
 };
 
 static void set_link(struct stage *s, enum link_state state)
@@ -87,7 +88,8 @@ static void carry(struct stage *s, int64_t id, const char *question)
     }
 }
 
-/* Taps, and carries the question that this raises to the hub and its answer back. */
+/* Taps the control. If the screen then has a query for the hub, this delivers it and brings the
+ * response back. */
 static void tap(struct stage *s, const char *id)
 {
     const struct lookup *lookup = &s->world.app.visit.lookup;
@@ -107,7 +109,8 @@ static void enter(struct stage *s, const char *digits)
     tap(s, "#own.go");
 }
 
-/* Returns the code that the hub has just sent to this number, or "" if it has sent none. */
+/* Sends the queued text message to this phone number with the given outcome. Returns the
+ * confirmation code in it, or "" if the hub has queued none. */
 static const char *receive_text(struct stage *s, const char *number, enum messaging_outcome outcome)
 {
     struct delivery text;
@@ -219,7 +222,8 @@ static void test_she_cancels(struct stage *s)
     CHECK_MEM(&s->world.app.visit.lookup.own, &none, sizeof none);
 }
 
-/* Everything that the hub says about a number, before and after the right code. */
+/* Returns the hub's three responses about a phone number: to asking for a confirmation code, to a
+ * wrong code, and to the right one. */
 static const char *collect_answers(struct stage *s, const char *number)
 {
     const char *code = ask_for_code(s, number), *sent = s->answer;
@@ -254,7 +258,8 @@ static void test_texts_are_limited(struct stage *s)
 {
     static const char number[] = "13800376026";
     const char *first = ask_for_code(s, number);
-    CHECK_STR(ask_for_code(s, number), ""); /* The first is still valid. */
+    /* No new confirmation code is sent, because the first one is still valid. */
+    CHECK_STR(ask_for_code(s, number), "");
     tap(s, "#own.again");
     CHECK(says(s, MSG_OWN_AGAIN_SOON));
     for (int i = 1; i <= TEXTS_AT_ONCE; i++) {
@@ -280,7 +285,8 @@ static void test_a_text_that_fails_is_not_waited_for(struct stage *s)
     CHECK(says(s, MSG_OWN_CANNOT_SEND));
 }
 
-/* A scan would check her in by itself, but she has nothing to scan. */
+/* A visitor without her slip cannot check in by scanning it, so the confirmation code checks her
+ * in. */
 static void test_a_code_checks_in(struct stage *s)
 {
     static const char number[] = "13800376031";
@@ -303,11 +309,12 @@ static void test_a_code_checks_in(struct stage *s)
                      ticket),
               1);
 
-    world_wait(&s->world, 6 * (int64_t)MINUTE_MS); /* An earlier test's call still stands. */
+    /* Waits until the call for staff from an earlier test has expired. */
+    world_wait(&s->world, 6 * (int64_t)MINUTE_MS);
     come(s);
     app_go(&s->world.app, SCREEN_TICKETS, "drill.2026-11-24");
     tap(s, "#arrive.call");
-    tap(s, "#tickets.go"); /* She has left no number. */
+    tap(s, "#tickets.go"); /* The visitor has left no phone number. */
     CHECK_INT(db_int(store_db(s->world.store), 0,
                      "SELECT count(*) FROM call WHERE screen = 'check_in'", ""),
               1);
@@ -315,7 +322,7 @@ static void test_a_code_checks_in(struct stage *s)
 
 /* ---- riders' cards ---- */
 
-/* Returns the code that is printed on a new card. */
+/* Makes a card for this phone number, and returns the text of its QR code. */
 static const char *make_card(struct stage *s, const char *number)
 {
     static struct intent intent;
@@ -329,7 +336,7 @@ static const char *make_card(struct stage *s, const char *number)
     return arena_strdup(&s->arena, answer.qr);
 }
 
-/* `number` may be "", and `card` NULL. */
+/* Files a request with this phone number and card. `number` may be "", and `card` may be NULL. */
 static void file(struct stage *s, const char *number, const char *card)
 {
     static struct intent intent;
@@ -357,7 +364,7 @@ static void scan(struct stage *s, const char *text)
     world_event(&s->world, (struct event){.kind = EVENT_KEY, .key = EVENT_KEY_ENTER});
 }
 
-/* Opens the card's list, and returns its length. */
+/* Scans the card to open the list of its requests, and returns that list's length. */
 static int count_reports(struct stage *s, const char *card)
 {
     const struct rider *rider = &s->world.app.visit.rider;
@@ -378,7 +385,8 @@ static void test_a_card_lists_only_its_own(struct stage *s)
     const char *hers = make_card(s, number);
     file(s, "", hers);
     file(s, number, hers);
-    file(s, NOBODY, hers); /* The next visitor finds her card still in use. */
+    /* The next visitor files a request while the previous visitor's card is still active. */
+    file(s, NOBODY, hers);
     CHECK_INT(count_reports(s, hers), 2);
     CHECK_INT(count_reports(s, make_card(s, number)), 0);
     CHECK_STR(s->answer, nothing);
@@ -485,7 +493,7 @@ static void test_only_a_code_lists_her_tickets(struct stage *s)
     const struct own_lookup *own = &s->world.app.visit.lookup.own;
     (void)book(s, "photo-class.2026-11-25", number);
     file(s, number, nullptr);
-    CHECK_STR(ask_about(s, "phone", number), ""); /* Kiosks of 0.8 ask this. */
+    CHECK_STR(ask_about(s, "phone", number), ""); /* Kiosks of release 0.8 send this query. */
     set_station(s, "{}");
     const char *code = ask_for_code(s, number);
     enter(s, code[0] == '0' ? "111111" : "000000");
@@ -508,7 +516,8 @@ static void test_guesses_about_one_number_are_limited(struct stage *s)
     static const char *const numbers[] = {"13800376041", "13800376042"};
     for (size_t n = 0; n < 2; n++) {
         (void)book(s, "photo-class.2026-11-25", numbers[n]);
-        /* A stranger must not find that a confidential booking has used up a guess. */
+        /* A stranger must not be able to detect a confidential booking from the number of guesses
+         * that remain. */
         if (n == 1) {
             world_publish_changed(
                 &s->world, content_dir, "series", "quiet",

@@ -1,4 +1,5 @@
-/* The search on small panels, lists and speech on a wide one, and pinyin in a name's box. */
+/* Tests the search on small screens, lists and speech on a wide one, and pinyin input in a name
+ * field. */
 #include "support/check.h"
 
 #include "base/scope.h"
@@ -28,7 +29,8 @@ static void type(struct world *world, const char *text)
 
 static void start_on(struct world *world, enum glass glass)
 {
-    /* Without a size the panel would keep that of the one before it. */
+    /* The screen diagonal, in tenths of an inch, for a panel that gives none. It would otherwise
+     * keep the previous panel's. */
     constexpr int32_t USUAL_TENTHS = 215;
     const struct panel *panel = &glass_kinds[glass].panel;
     CHECK(world_end(world));
@@ -38,7 +40,8 @@ static void start_on(struct world *world, enum glass glass)
     app_restyle(&world->app);
 }
 
-/* Counts the rows of the page, and checks that none is above the first one. */
+/* Counts the list items on the page, and checks that none is above the first one, whose box is put
+ * into *first. */
 static int count_rows(struct world *world, struct box *first)
 {
     const struct draw_list *list = app_frame(&world->app);
@@ -52,7 +55,7 @@ static int count_rows(struct world *world, struct box *first)
     return n;
 }
 
-/* Checks that the voice says these in this order. */
+/* Checks that the voice says these words in this order. */
 static void check_said(struct world *world, const char *const *words)
 {
     struct narration said = {};
@@ -135,7 +138,8 @@ static void test_a_ticket_is_read_by_columns(struct world *world)
                                        nullptr});
 }
 
-/* The rows of both columns end at the same heights, and the right column is drawn first. */
+/* Tests that a page with two columns is read column by column, even if their rows end at the same
+ * heights and the right column is drawn first. */
 static void test_level_columns_are_not_mixed(void)
 {
     static const struct {

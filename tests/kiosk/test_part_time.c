@@ -1,5 +1,5 @@
-/* A keeper comes on Monday, Wednesday and Friday, and there is no night phone. Kiosk and phone say
- * that somebody is there, or will come, only when that is so. */
+/* Tests a station that is staffed only on Monday, Wednesday and Friday, and has no night phone.
+ * Kiosk and phone must say that somebody is there, or will come, only when that is so. */
 #include <string.h>
 
 #include "base/scope.h"
@@ -30,7 +30,8 @@ static void open_screen(struct world *world, enum screen_id screen, const char *
     world_event(world, (struct event){.kind = EVENT_TIME});
 }
 
-/* A message reaches the group chat in both cases. */
+/* Files a report and checks whether the kiosk promises a time for it. A message reaches the group
+ * chat either way. */
 static void check_report(struct world *world, bool is_promised)
 {
     static const char *const taps[] = {"#item.go",
@@ -66,7 +67,8 @@ static void check_help(struct world *world, bool is_staffed)
     open_screen(world, SCREEN_SOS, "");
     CHECK_INT(shows(world, "站里没人"), !is_staffed);
     CHECK(world_tap(world, "#sos.call"));
-    CHECK(world->app.model.alert.own != nullptr); /* An alarm goes out at every hour. */
+    /* An alarm is raised at any hour, even when the station is not staffed. */
+    CHECK(world->app.model.alert.own != nullptr);
     CHECK_INT(shows(world, "值班电话"), is_staffed);
     CHECK_INT(shows(world, "请马上打 119、120 或 110"), !is_staffed);
 }
@@ -148,7 +150,8 @@ static void test_days_on_offer(struct world *world)
     CHECK_INT(day_of_instant(catalogue_due(catalogue, catalogue_find_station(catalogue, "demo"),
                                            &term, WORLD_NOW)),
               tuesday + 4);
-    /* The call back is due on Saturday, after the last day that the question names. */
+    /* Staff's call to the resident is due on Saturday, after the last day that the date question
+     * would offer, so the question offers the next day. */
     field = (struct field){.max = 3, .contact_days = 2};
     CHECK_INT(field_list_days(&field, catalogue, "demo", tuesday, days), 1);
     CHECK_INT(days[0], tuesday + 5);
@@ -180,7 +183,8 @@ static void check_closure(const struct catalogue *catalogue, const struct closur
         const struct chosen_times chosen = {{{today + bit / 2, bit % 2 == 1}}, 1};
         bool is_off = is_closed(closure, chosen.all[0].day, chosen.all[0].is_afternoon);
         CHECK(!is_off || (offered >> bit & 1) == 0);
-        /* An offline kiosk may still send such an answer. */
+        /* An offline kiosk may still send a chosen half day that lies in the closure. The request
+         * must then not fall due on a closed day. */
         day_number due =
             day_of_instant(catalogue_due_as_chosen(catalogue, station, &term, WORLD_NOW, &chosen));
         CHECK(!is_closed(closure, due, false) || !is_closed(closure, due, true));

@@ -1,4 +1,5 @@
-/* The kiosk says every number that the desk calls, and promises no call while nobody is there. */
+/* Tests that the kiosk announces every queue number that the desk calls, and promises no call while
+ * the desk is not staffed. */
 #include <stdio.h>
 #include <string.h>
 

@@ -96,7 +96,7 @@ static void test_help_works_out_of_service(void)
     CHECK(world_tap(world, "#nav.alert"));
     CHECK_STR(app_screen_name(app), "sos");
     sign_in(world);
-    CHECK_STR(app_screen_name(app), "desk"); /* Staff take the alarm there. */
+    CHECK_STR(app_screen_name(app), "desk"); /* Staff can take the alarm on the desk screen. */
     CHECK(world_end(world));
     CHECK(world_escalate(world, "take") && world_escalate(world, "close"));
     sign_in(world);

@@ -1,5 +1,5 @@
-/* Kiosk and phone tell the same of the example station's facilities, errands and search results.
- * It is Tuesday, 24 November 2026. */
+/* Checks that kiosk and phone give the same information about the example station's facilities,
+ * errands and search results. It is Tuesday, 24 November 2026. */
 #include "base/str.h"
 #include "hub/public/ticket/phone.h"
 #include "kiosk/screens/browse/found.h"
@@ -22,7 +22,7 @@ static void get(struct both *both, const char *path)
     CHECK_INT(both->phone.status, 200);
 }
 
-/* Opens the object's page on both. */
+/* Opens the object's page on both the kiosk and the phone. */
 static void open_both(struct both *both, enum screen_id screen, enum content_kind kind,
                       const char *id)
 {
@@ -63,7 +63,8 @@ static void test_a_facility_says_where_and_how_it_is(struct both *both)
     set_time(&both->world, WORLD_NOW + DAY_S);
 }
 
-/* The phone has no page for some of the kiosk's functions, and lists fewer results. */
+/* Checks that kiosk and phone give the same first results for this search. The phone has no page
+ * for some of the kiosk's functions, and lists fewer results. */
 static void check_results(struct both *both, const char *words)
 {
     constexpr size_t COMPARED = 5;
@@ -114,7 +115,7 @@ static void test_an_errand_that_only_refers_is_not_printed(struct both *both)
     CHECK(both_show(both, "请问住建部门") && both_show(both, "12345"));
     CHECK(neither_shows(both, "带什么") && neither_shows(both, "没写明"));
     CHECK(!has(&both->world, "policy.print"));
-    /* A place that staff have confirmed is an address to take along. */
+    /* Once staff have confirmed the errand's place, the visitor can print the address. */
     change_errand(both, "{\"card\":{\"where\":\"青禾路 18 号\",\"checked\":\"2026-11-20\"}}");
     CHECK(both_show(both, "这里没写要带什么") && has(&both->world, "policy.print"));
 }
@@ -129,7 +130,7 @@ static void test_an_errand_leads_to_its_appointment(struct both *both)
     CHECK(phone_shows(&both->phone, "services/request/appointment\""));
     touch(&both->world, "page.book item.go");
     CHECK_STR(both->world.app.visit.draft.ref, "appointment");
-    /* With questions too, all four buttons are still within reach. */
+    /* If the errand's page also has questions, all four of its buttons can still be reached. */
     world_publish_changed(&both->world, CONTENT, "page", "old-age",
                           "{\"appointment\":\"appointment\"}");
     static const char *const buttons[] = {"page.share", "policy.print", "policy.start",

@@ -1,5 +1,5 @@
-/* On every screen size, in both languages and both type sizes, each building's number is on that
- * building, and "you are here" is on the station. */
+/* Tests the site map on every screen size, in both languages and both type sizes: each building's
+ * number is on that building, and "you are here" is on the station. */
 #include "support/check.h"
 
 #include <stdlib.h>
@@ -31,7 +31,8 @@ static struct box find_map(const struct draw_list *list)
     return (struct box){};
 }
 
-/* The place must be in the middle half of the line of text. */
+/* Returns whether this text is drawn at the point. The point must be in the middle half of the line
+ * of text. */
 static bool has_text_at(const struct draw_list *list, const char *text, int x, int y)
 {
     for (size_t i = 0; i < list->n; i++) {

@@ -23,7 +23,8 @@ static struct notice make_poster(const char *id, const char *station, const char
                            {"", ""}, today + from, today + until, .photo = photo};
 }
 
-/* Only the first two posters are for this kiosk today. The plan lends them its picture. */
+/* Adds posters, of which only the first two are meant for this kiosk today. They reuse the floor
+ * plan's picture. */
 static void add_look(void)
 {
     catalogue = *world.app.setup.catalogue;

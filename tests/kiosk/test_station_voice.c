@@ -1,5 +1,6 @@
-/* A station's own voice, with a shell script for the synthesiser. The script writes every text that
- * it is given into the file `heard`, and then does what the file `act` says. */
+/* Tests a station's own text-to-speech voice, with a shell script as the synthesiser. The script
+ * writes every text that it is given into the file `heard`, and then does what the file `act`
+ * says. */
 #include "support/check.h"
 
 #include <limits.h>
@@ -30,7 +31,8 @@ constexpr int LOOK_NS = 10 * 1000 * 1000;
 
 static atomic_int changes;
 
-/* Time stands still, until a command says that it hangs. Then it races. */
+/* The clock stands still until the script creates the file `hanging`. It then advances 2 s with
+ * each reading. */
 static int64_t mono_ms([[maybe_unused]] void *ctx)
 {
     static atomic_int_least64_t now_ms;
@@ -133,7 +135,8 @@ static void wait_idle(struct station_voice *voice)
     CHECK(station_voice_is_idle(voice));
 }
 
-/* The texts end with NULL. */
+/* Gives the voice these texts to synthesise in advance, and waits until it is idle. The list ends
+ * with NULL. */
 static void load(struct station_voice *voice, const char **all)
 {
     struct speak_texts *texts = xalloc(sizeof *texts);
@@ -170,7 +173,8 @@ static bool says(struct station_voice *voice, const char *text, bool can_wait)
     return is_said;
 }
 
-/* What it was given after the test sentence. */
+/* Returns the texts that the synthesiser was given after the first one, which is a test
+ * sentence. */
 static const char *heard_after_test(void)
 {
     const char *end = strchr(heard(), '\n');
@@ -231,7 +235,8 @@ static void test_failing(const char *script)
     act("[ \"$text\" != '?' ] && " SPEAKS);
     struct station_voice *voice = start("./say", 9, texts);
     CHECK_INT(count_files("clips"), 2);
-    CHECK_INT(changes, 0); /* One text that it cannot say is no failure. */
+    /* The voice is not treated as broken because of one text that it cannot say. */
+    CHECK_INT(changes, 0);
 
     act(script);
     CHECK(!says(voice, "Ms Wang", true));

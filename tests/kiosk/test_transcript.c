@@ -1,4 +1,5 @@
-/* Cleaning a recogniser's transcript, and searching it by sound in the shipped content. */
+/* Tests how a speech recogniser's transcript is cleaned, and how the shipped content is searched
+ * for words that sound like it. */
 #include "base/scope.h"
 #include "kiosk/screens/browse/results.h"
 #include "kiosk/screens/world.h"

@@ -51,7 +51,8 @@ int main(void)
     file_at_night(&world);
     check_page(&world, world.now, false);
     check_page(&world, world.now + (instant)3 * HOUR_S, false);
-    check_page(&world, world.now + (instant)10 * HOUR_S, true); /* Staff are back. */
+    /* Staff are back at work by then. */
+    check_page(&world, world.now + (instant)10 * HOUR_S, true);
     CHECK(world_escalate(&world, "channel"));
     check_page(&world, world.now, true);
     CHECK(world_escalate(&world, "failed"));

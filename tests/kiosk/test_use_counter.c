@@ -1,4 +1,4 @@
-/* What a kiosk counts of a visit, and what it must never count. */
+/* Tests the usage statistics: what a kiosk counts of a visit, and what it must never count. */
 #include "base/str.h"
 #include "core/content/catalogue/discreet.h"
 #include "kiosk/screens/browse/results.h"
@@ -8,7 +8,7 @@
 
 #define CONTENT "tests/support/station"
 
-/* `what` and `item` are patterns. */
+/* Returns the sum of the matching counts. `what` and `item` are GLOB patterns. */
 static int64_t counted(struct world *world, const char *what, const char *item)
 {
     return db_int(store_db(world->store), -1,
@@ -98,14 +98,16 @@ static void test_every_tile_counts_once_in_a_visit(struct world *world)
             touch(world, menu->items[i].id);
             touch(world, "nav.home");
         }
-        CHECK_INT(counted(world, "tile", "*"), before); /* No tap has written anything. */
+        /* The taps alone have not written anything to the database. */
+        CHECK_INT(counted(world, "tile", "*"), before);
         CHECK(world_end(world));
         CHECK_INT(counted(world, "tile", menu->items[i].id), 1);
         CHECK_INT(counted(world, "tile", "*"), before + 1);
     }
 }
 
-/* Returns by how much all counts grow for a visit with a tile, a failed search and that screen. */
+/* Simulates a visit with a failed search, a tap on a menu tile and a look at `screen`. Returns by
+ * how much the sum of all usage counts has grown. */
 static int64_t count_visit_to(struct world *world, enum screen_id screen, const char *ref)
 {
     int64_t before = counted(world, "*", "*");
@@ -142,7 +144,8 @@ static void test_nothing_discreet_counts(struct world *world)
     world_publish(world, CONTENT);
 }
 
-/* Only an errand's number is withheld while it is small. */
+/* A tap on a menu tile that opens an entry of the errand guide is counted under "errand", not
+ * "tile", because only the "errand" counts are withheld while they are small. */
 static void test_an_errands_tile_counts_as_the_errand(struct world *world)
 {
     world_publish_changed(world, CONTENT, "page", "policies", "{\"card\":{}}");
@@ -166,8 +169,8 @@ static void test_staff_are_no_visitors(struct world *world)
     CHECK_INT(counted(world, "*", "*"), before);
 }
 
-/* A lost clock ends no day, and what is counted meanwhile belongs to the day on which it is found.
- */
+/* While the kiosk does not know the time, it does not finalise any day's usage counts. The counts
+ * made meanwhile belong to the day on which it learns the time. */
 static void test_a_lost_clock(struct world *world)
 {
     struct db *db = store_db(world->store);

@@ -1,4 +1,5 @@
-/* Pages in a wide window, and the riders' home screen. The walk checks that no group is split. */
+/* Tests pages in a wide window, and the riders' home screen. That no group of controls is split
+ * across columns is checked in tests/kiosk/walk. */
 #include "support/check.h"
 
 #include <stdlib.h>
@@ -23,7 +24,7 @@ static bool turn_page(struct world *world)
     return next != nullptr && next->node.enabled == NODE_ENABLED && world_tap(world, "#nav.next");
 }
 
-/* A new visitor taps each of these, on whichever page it is. */
+/* Starts a new visit and taps each of these ids, on whichever page it is. */
 static void go(struct world *world, bool is_large, const char *const *ids)
 {
     CHECK(world_end(world));
@@ -38,7 +39,7 @@ static void go(struct world *world, bool is_large, const char *const *ids)
     }
 }
 
-/* The nodes whose ids begin so, in the order in which they were drawn. */
+/* Finds the nodes whose ids begin with `stem`, in the order in which they were drawn. */
 constexpr int FOUND_MAX = 200;
 static size_t find_all(struct world *world, const char *stem, struct box out[FOUND_MAX])
 {
@@ -52,7 +53,8 @@ static size_t find_all(struct world *world, const char *stem, struct box out[FOU
     return n;
 }
 
-/* Checks on each page that none is above an earlier one. Returns the fewest on a page. */
+/* Checks on each page that the nodes whose ids begin with `stem` are drawn from top to bottom.
+ * Returns the smallest number of such nodes on a page. */
 static size_t check_downwards(struct world *world, const char *stem)
 {
     size_t fewest = FOUND_MAX;
@@ -76,7 +78,8 @@ static void test_check_in_is_the_largest(struct world *world, bool is_large)
     const struct draw_list *list = app_frame(&world->app);
     for (const struct draw_cmd *cmd = nullptr;
          present && (cmd = draw_next_node(list, cmd)) != nullptr;) {
-        /* The hours are a card to read, which fills the room that is left. */
+        /* The card of opening hours is exempt: it is only there to be read, and fills the remaining
+         * room. */
         if (cmd != present && cmd->node.action.kind != 0 &&
             !str_equal(cmd->node.id, "home.hours")) {
             CHECK(2 * present->seen.w * present->seen.h > 3 * cmd->seen.w * cmd->seen.h);
@@ -118,7 +121,8 @@ static void test_seats_get_no_page(struct world *world, bool is_large)
     CHECK(has_places);
 }
 
-/* A page without a title must still say whose name is wanted. */
+/* The page that asks who collects a child from a course must say whose name is wanted, even if it
+ * has no title. */
 static void test_who_collects_is_asked(struct world *world, bool is_large)
 {
     go(world, is_large,

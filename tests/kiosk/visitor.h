@@ -21,7 +21,8 @@ static inline bool has(struct world *world, const char *id)
     return draw_find_id(app_frame(&world->app), id) != nullptr;
 }
 
-/* Touches each of these ids in turn, after turning to its page. */
+/* Taps each of these space-separated control ids in order, first paging forward until the control
+ * is shown. */
 static inline void touch(struct world *world, const char *ids)
 {
     for (const char *at = ids; *at != '\0'; at += strspn(at, " ")) {

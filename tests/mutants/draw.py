@@ -14,7 +14,8 @@ from pathlib import Path
 ROOT = Path(__file__).resolve().parents[2]
 
 NOT_CODE = re.compile(r'''/\*.*?\*/|//[^\n]*|'(?:\\.|[^'\\])+'|"(?:\\.|[^"\\])*"''', re.S)
-# An assertion is no behaviour, and a wrong bound of a loop measures only the sanitizers.
+# These lines are not mutated. An assertion is not behaviour, and a wrong loop bound would test only
+# the sanitizers.
 SKIPPED_LINE = re.compile(r"\s*(#include|for \(|\w*assert\()")
 SQL_WORD = re.compile(r"\b(WHERE|AND|OR|ON|WHEN|HAVING)\b")
 SQL_TERM = re.compile(r"\b(?:WHERE|AND) ([\w.?]+ (?:[<>=]+ [\w.?']+|(?:NOT )?IN ?\([^()]*\)"
@@ -37,7 +38,8 @@ def sql_bugs(source):
             continue
         text, offset = literal[0][first.start():], literal.start() + first.start()
         yield from swaps(text, offset, SQL_SWAPS)
-        # This drops the term, but keeps the statement's parameters.
+        # This mutation makes an SQL condition always true. The condition's text stays, so that the
+        # statement keeps its parameters.
         for term in SQL_TERM.finditer(text):
             yield offset + term.start(1), offset + term.end(1), f"({term[1]} OR 1 = 1)"
 
@@ -54,7 +56,8 @@ def c_bugs(source):
 
 
 def changed_lines(commit):
-    """Returns the numbers of the new and changed lines of each file. A moved file is no change."""
+    """Returns the numbers of the new and changed lines of each file. Moving a file does not count
+    as a change."""
     diff = subprocess.run(["git", "diff", "-M", "-l0", "-U0", commit, "--", "src/*.[ch]"], cwd=ROOT,
                           check=True, stdout=subprocess.PIPE, encoding="utf-8").stdout
     changed = {}

@@ -1,14 +1,15 @@
-"""A test that forbids words which nothing can show passes for ever, and so proves nothing."""
+"""Finds tests that forbid words which the product can never show. Such a test always passes, and so
+proves nothing."""
 import re
 
 from tree import check
 
 HAN = r"[\u4e00-\u9fff]"
-# A pattern's choice of characters, and the form of address that the program adds to a surname.
+# Matches a regex character class, and the form of address that the program adds to a surname.
 JOINED = r"\[.*?\]|女士|先生"
 LITERAL = r'"(?P<words>(?:[^"\\\n]|\\.)*)"'
 ARGUMENTS = r'(?:[^()";]|\([^()";]*\))*'
-# The ways in which a test says that a text is not shown, by the ending of the file's name.
+# The patterns by which a test asserts that a text is not shown, by file extension.
 FORBIDDING = {
     ".py": [r"assertNotIn\(\s*f?" + LITERAL,
             r"assertNotRegex\(" + ARGUMENTS + r",\s*r?" + LITERAL,
@@ -42,8 +43,9 @@ def make_sample(test, path="tests/test_a.py"):
              make_sample('CHECK(!shows(s, "还差3位"));\n', "tests/test_a.c"),
              make_sample("type 漏水了\nlacks 漏水\n", "tests/a.script")])
 def absent_words(tree):
-    """Each run of Chinese characters that a test forbids must be in a message, in content, or
-    elsewhere in the tests of its folder, which may type it. Of a composed text, forbid one part."""
+    """Each run of Chinese characters that a test forbids must occur in a message, in content, or
+    elsewhere in the tests of its folder, which may type it. For a text composed at run time, a test
+    should forbid one part."""
     shared = list_runs(file.read_text(encoding="utf-8") for file in tree.files(*PRODUCT))
     by_folder, forbidden = {}, []
     for ending, patterns in FORBIDDING.items():

@@ -1,9 +1,11 @@
-"""A screen gives the desk's number only with words that say whether it is answered."""
+"""Checks that kiosk screens show the service desk's phone number only through desk_phone_say, which
+adds whether that phone is answered at present."""
 import re
 
 from tree import check
 
-# These screens choose between several numbers, and ask themselves whether the phone is answered.
+# These screens are exempt: they choose between several phone numbers, and check for themselves
+# whether each is answered.
 EMERGENCY_SCREENS = re.compile(r"src/kiosk/screens/(emergency/|browse/crisis_panel)")
 
 

@@ -1,11 +1,12 @@
-"""Only core/domain defines the terms for a booking's status, and only booking_say words it."""
+"""Checks that only core/domain defines a booking's status, and that only booking_say puts it into
+words."""
 import re
 
 from request_terms import code
 from tree import check
 
 EXEMPT = r"src/core/(domain/booking(_sql|_status)?\.[ch]|i18n/booking_words\.c|migrations/)"
-# The rules work on the stored state.
+# These folders hold the booking rules, which may use the stored state directly.
 RULES_OF_BOOKINGS = r"src/(features/booking|core/domain)/"
 
 RULES = [
@@ -37,7 +38,8 @@ STORED = (r"\bbooking_state_parse\(", "booking_status_of also knows the later st
              code('is_off = str_equal(event->kind, "called_off")'),
              code("is_in = booking_status_of(word) == BOOKING_STATUS_CHECKED_IN")])
 def booking_terms(tree):
-    """No file groups, derives or words a booking's states by itself."""
+    """Reports each file outside EXEMPT that groups booking states, derives the displayed status or
+    turns it into text by itself."""
     return [source.says(source.line_of(match.end()), what)
             for source in tree.c("src") if not re.match(EXEMPT, source.path)
             for pattern, what

@@ -1,6 +1,7 @@
-"""A claim tells a resident who will act or read, or when, or at what cost. Every message that makes
-one is listed in claims.txt with the conditions under which it is true, and
-tests/system/stations/test_claims.py looks for it while they are false."""
+"""Checks the claims in the messages for residents. A claim tells a resident who will act or read,
+or when, or at what cost. Every message that makes one must be listed in claims.txt with the
+conditions under which it is true, and tests/system/stations/test_claims.py checks that it is not
+shown while they are false."""
 import re
 
 from messages import make_constant
@@ -9,14 +10,15 @@ from tree import check
 LIST = "tests/style/claims.txt"
 ENTRY = re.compile(r'msgid "(.+)"\nmsgstr ((?:".*"\n?)+)')
 CONDITIONS = {"always", "staffed", "phone answered", "texts", "has phone", "online", "unanswered"}
-# 会 is also part of words that promise nothing, such as 工会 and 一会儿.
+# Matches Chinese wording that makes a claim. 会 ("will") is ignored inside words that promise
+# nothing, such as 工会 and 一会儿.
 CLAIM = re.compile(r"(?<![工机社委])会(?!儿)|正在|最晚|提醒|通知|能看|看得到|只有|免费|打 \{"
                    r"|告诉您|联系您|给您(?:发|留|改)|回音|跟进|马上来")
 RESIDENTS_CODE = re.compile(
     r"src/(kiosk/(app|layout|screens/(?!staff|maintenance|order_slips|pages))"
     r"|hub/(form|public/(?!job))|features/tickets/(?!staff)|service/public/(?!station_pages)"
     r"|core/(i18n|content/catalogue|staff/complaint))")
-# The code reaches these groups by a word, and not by a constant.
+# The code looks up these message groups by a word at run time, so no MSG_ constant names them.
 RESIDENTS_GROUPS = {"booking_state", "event", "page_booking", "page_request", "phones_next",
                     "reason", "request_state", "verdict"}
 

@@ -11,7 +11,7 @@ from tree import Source, Tree, check
 FOLDERS = ("src/kiosk/layout", "src/kiosk/screens", "src/hub/public", "src/hub/web/posters",
            "src/service/public")
 
-# The members with words for visitors, by struct.
+# The struct members that hold text for visitors, by struct.
 WORDS = {
     "series": "name shown line facts",
     "session_info": "where",
@@ -25,11 +25,13 @@ WORDS = {
     "amenity": "name line",
     "station": "hours night_phone",
 }
-# The members that hold another of those structs.
+# The members that point to another of the structs in WORDS.
 MEMBERS = {("session_info", "series"): "series", ("session_info", "user"): "series",
            ("session_plan", "series"): "series", ("supply", "article"): "amenity"}
 
-# Files that show something else, by the beginning of their paths below src.
+# These files may read those members directly, because they show something other than the events,
+# services and notices that service/describe covers. Each is given by the beginning of its path
+# below src.
 OTHERS = {
     "a visitor's own booking or request": (
         "kiosk/screens/tickets/", "hub/public/ticket/", "service/public/ticket.c",
@@ -65,7 +67,8 @@ def find_reads(source: Source) -> Iterator[str]:
         for name, chain in CHAIN.findall(line):
             members = re.findall(r"\w+", chain)
             word = find_word(kinds.get(name), members)
-            if word is None and "session" in members:  # the kiosk's model has one
+            # A member named `session`, as in the kiosk's model, is taken to be a session_info.
+            if word is None and "session" in members:
                 word = find_word("session_info", members[members.index("session") + 1:])
             if word is not None:
                 yield source.says(number, f"reads {word}; expected a function of service/describe")

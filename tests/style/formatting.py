@@ -18,7 +18,7 @@ BATCH_FILES = 200
 
 
 def find_changed_lines(root):
-    """Returns the option --lines for each change, by file."""
+    """Returns the formatter's --lines option for each changed range, by file."""
     diff = subprocess.run(["git", "-C", root, "diff", "-M", "-l0", "-U0", "--no-prefix", BASE, "--",
                            "*.c", "*.h"], capture_output=True, encoding="utf-8", check=True).stdout
     changed = {}
@@ -33,7 +33,7 @@ def find_changed_lines(root):
 def list_arguments(root, files):
     """Yields the arguments of each run of the formatter."""
     old, changed = set(), {}
-    if (root / ".git").exists():  # The style test's own samples have no history.
+    if (root / ".git").exists():  # The style test's own sample trees have no git history.
         old = {root / path for path in lint.exempt_files(root, lint.RELEASE)}
         changed = find_changed_lines(root)
     new = [file for file in files if file not in old]

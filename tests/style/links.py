@@ -1,4 +1,5 @@
-"""The Markdown files: links lead somewhere, named source paths exist, no manual page is hidden."""
+"""Checks the Markdown files: links lead somewhere, named source paths exist, and every manual page
+is listed in an index."""
 import re
 from urllib.parse import unquote
 
@@ -36,7 +37,8 @@ def anchors(page):
 
 
 def relative_links(tree, page):
-    """Yields the place, the target file and the anchor of each link or picture without a scheme."""
+    """Yields, for each relative link or picture in the page, its position for an error message, its
+    target file and its anchor."""
     text = CODE.sub(lambda m: blank(m[0]), without_blocks(page))
     for link in LINK.finditer(text):
         if not re.match(r"[a-z]+:", link[1]):
@@ -57,7 +59,8 @@ def relative_links(tree, page):
               f"{MANUAL}/a.md": "# The `map`, 一张图\n## B\n## B\n[b](#b-1) [c](editors/c.md)\n",
               f"{MANUAL}/editors/c.md": "[a](../a.md)\n"}])
 def links(tree):
-    """The packages install the manual without the rest of the tree, so its links stay inside it."""
+    """Checks that each relative link's target exists. The manual's links must stay inside the
+    manual, because the packages install it without the rest of the tree."""
     manual = (tree.root / MANUAL).resolve()
     problems = []
     for page in pages(tree):
@@ -79,7 +82,8 @@ def links(tree):
        good=[{"README.md": "`src/NAME/a.c`, `src/a/*.c`, src/a. Not /etc/kiosk-config/b.\n",
               "src/a/a.c": "", f"{MANUAL}/editors/a.md": "`kiosk-config/new.yaml`\n"}])
 def named_paths(tree):
-    """NAME in a path matches any name. The editors' pages name files that the reader creates."""
+    """Checks that each source path named in a page exists. NAME in a path matches any name. The
+    pages for content editors are skipped, because they name files that the reader creates."""
     problems = []
     for page in pages(tree):
         if not tree.path(page).startswith(f"{MANUAL}/editors/"):
@@ -103,7 +107,8 @@ def named_paths(tree):
               f"{MANUAL}/editors/README.md": "[e](e.md)\n", f"{MANUAL}/editors/e.md": "",
               f"{MANUAL}/technicians/d.md": ""}])
 def manual_index(tree):
-    """An index lists each page. The indexes are README.md and the READMEs that an index lists."""
+    """Checks that every manual page is listed in an index. The indexes are README.md and the
+    READMEs that an index lists."""
     pages_by_target = {page.resolve(): page for page in tree.files(f"{MANUAL}/**/*.md")}
     listed = set()
     indexes = [tree.root / "README.md"]

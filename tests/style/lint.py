@@ -21,7 +21,8 @@ from lint_cache import CLANG_TIDY, LintCache
 
 RELEASE = "9652cf89"
 RECENT_FILES = 25
-BATCH_FILES = 30  # Starting clang-tidy takes as long as checking a file.
+# Files are checked in batches, because starting clang-tidy takes as long as checking a file.
+BATCH_FILES = 30
 
 
 def git(root, *arguments):
@@ -33,8 +34,9 @@ def git(root, *arguments):
 
 
 def exempt_files(root, release):
-    """Returns today's paths of the release's files. Moves are followed commit by commit, so a file
-    stays exempt however much it has changed since."""
+    """Returns today's paths of the files that existed in the commit `release`, which the lint
+    skips. Moves are followed commit by commit, so a file stays exempt however much it has changed
+    since."""
     changes = ["-z", "--name-status", "--find-renames", "-l0", "--diff-filter=DR"]
     paths = set(git(root, "ls-tree", "-z", "-r", "--name-only", release))
     fields = iter(git(root, "log", *changes, "--reverse", "--format=", release + "..HEAD")
@@ -61,7 +63,8 @@ def list_files(root):
 
 
 def new_files(root, release):
-    """Returns the new files by language, including those that are not committed yet."""
+    """Returns the files added since the commit `release`, by language, including those that are not
+    committed yet."""
     files = {"c": [], "python": [], "shell": [], None: []}
     for path in sorted(set(list_files(root)) - exempt_files(root, release)):
         if (root / path).is_file():
@@ -70,7 +73,8 @@ def new_files(root, release):
 
 
 def recent_files(root, release, paths):
-    """Returns the RECENT_FILES of these paths that were changed last. A move is no change."""
+    """Returns the most recently changed of these paths, at most RECENT_FILES. Moving a file does
+    not count as a change."""
     changes = ["-z", "--name-only", "--find-renames=100%", "-l0", "--diff-filter=AM"]
     newest_first = (git(root, "ls-files", "-z", "--others", "--exclude-standard")
                     + git(root, "diff", *changes, "HEAD")
@@ -79,8 +83,9 @@ def recent_files(root, release, paths):
 
 
 def write_distinct_commands(build, folder):
-    """clang-tidy would check a file again for each program that has it. This keeps one command for
-    each set of macros, and returns the files."""
+    """Writes into `folder` a compile_commands.json with one command for each file and set of
+    macros, and returns the files. Otherwise clang-tidy would check a file again for each program
+    that compiles it."""
     distinct = {}
     for entry in json.loads((build / "compile_commands.json").read_bytes()):
         macros = frozenset(re.findall(r" -D(\w+)", entry["command"]))
@@ -103,13 +108,15 @@ def c_checks(new, analysed, compiled, database):
         yield command, [path for path in paths if path in analysed], 1
         yield ([*command, "--checks=-clang-analyzer-*"],
                [path for path in paths if path not in analysed], BATCH_FILES)
-    # This only parses. clang-tidy demands a check, so it gets one that does not apply to C.
+    # This run only parses the files. clang-tidy demands at least one check, so it gets one that
+    # does not apply to C.
     yield ([*tidy, "--extra-arg=-Werror", "--checks=-*,clang-diagnostic-*,bugprone-use-after-move"],
            compiled, BATCH_FILES)
 
 
 def c_jobs(checks, cache):
-    """Yields commands for the files that have not passed before, each with its marks."""
+    """Yields commands for the files that have not passed before, each with the cache files that
+    record its success."""
     for command, paths, size in checks:
         marks = {path: cache.find_mark([*command, path], path) for path in paths}
         due = [path for path in paths if not marks[path].exists()]

@@ -46,18 +46,22 @@ class LintCache:
         return self.read_files[file]
 
     def find_mark(self, command, path):
-        """Returns the file that exists if this command has passed on the same input."""
+        """Returns the path of the cache file that exists if this command has already passed on the
+        same input."""
         hashes, waiting = {}, [self.root / path]
         while waiting:
             file = waiting.pop()
             if file not in hashes:
                 hashes[file], included = self.read(file)
                 waiting += included
-        # For a header, clang-tidy borrows the options of some other file.
+        # A header has no compile options of its own. clang-tidy borrows those of some other file,
+        # so the options of all files go into the hash.
         options = self.options.get(self.root / path, self.all_options)
         return self.folder / self.digest([command, options, self.settings, sorted(hashes.items())])
 
     def keep(self, mark):
-        if PACKAGES.exists():  # Without it, a changed system header would go unnoticed.
+        # Records a passed check by creating its cache file, `mark`. Nothing is cached without the
+        # list of installed packages, because a changed system header would then go unnoticed.
+        if PACKAGES.exists():
             self.folder.mkdir(parents=True, exist_ok=True)
             mark.touch()

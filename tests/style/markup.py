@@ -1,4 +1,5 @@
-"""HTML is written only through hub/html/markup.h, in formats whose tags are whole."""
+"""Checks that HTML is written only through hub/html/markup.h, and that no format string has an
+incomplete tag."""
 import re
 
 from tree import check
@@ -14,18 +15,20 @@ CALL = re.compile(r"\b(?:(html_(?:write|format|some|attributes|address))\([^,]+,
                   rf"|(MARKUP|ATTRIBUTES)\()(?:{FORMAT})?")
 LITERAL = re.compile(r'"((?:\\.|[^"\\\n])*)"')
 TAG = r'</?[a-z][a-z0-9]*(?:[ >/%]|$)|<!doctype|^ [a-z-]+=\\"'
-# A summary, link or heading may borrow the look of a part without being one.
+# Matches the markup of shared components. A summary, link or heading may use a component's CSS
+# class without being one.
 PART = re.compile(r'<(?:p|div|label|button)\b[^>]* class="(?:[\w-]+ )*(?:notice|field|choice|btn)'
                   r'[ "%]|<a class="btn|<section class="card|<(?:table|dt)[ >%]')
 SCRIPT = re.compile(r"<(script|style)[^>]*>[^<]*%s")
-# A PIN and a texted code have six digits.
+# Matches the input field for a PIN or an SMS verification code, both of which have six digits.
 CODE = re.compile(r'maxlength="6"')
 BYPASS = (r"\bbuf_(?:put|print|append)\w*\(&[\w.>-]*html(?:->|\.)out\b"
           r"|\(struct (?:markup|attributes)\)\s*\{|\bstruct (?:markup|attributes) \w+ = \{[^0}]")
 
 
 def find_fault(function, text):
-    """Reads a format as markup.c does, and returns the first fault or None."""
+    """Parses a format string of `function` as markup.c does, and returns the first fault or
+    None."""
     if function == "html_address":
         is_wrong = re.search("%[^sd]", text.replace("%%", ""))
         return "an address takes only %s and %d" if is_wrong else None
@@ -98,7 +101,8 @@ def page(statement):
                   r' ATTRIBUTES(" rel=\"next\""), MARKUP("<br>"))'),
              page(r'db_run(db, "SELECT 1 WHERE a <b AND c> 1")')])
 def markup(tree):
-    """Markup is a literal format of the HTML layer, and each shared part has one writer."""
+    """Checks that all markup is a literal format string of the HTML layer, and that each shared
+    component is written in one place."""
     return [problem for source in tree.c(*PAGES) if not re.match(LAYER, source.path)
             for problem in check_source(source)]
 
@@ -107,7 +111,7 @@ def markup(tree):
        bad=[{"src/hub/public/frame/a.c": '#include "hub/web/frame.h"\n'}],
        good=[{"src/hub/public/frame/a.c": '#include "hub/html/components.h"\n'}])
 def public_pages(tree):
-    """Residents' pages use no header of the staff web page."""
+    """Checks that the code of residents' pages includes no header of the staff web page."""
     return [source.says(line, f"residents' pages may not include {name}")
             for source in tree.c("src/hub/public", "src/hub/form", "src/hub/html")
             for line, _, name in source.includes if name.startswith("hub/web/")]

@@ -3,7 +3,8 @@ import re
 
 from tree import C_TOKEN, check
 
-# The code hands these groups to text_word in a variable.
+# These message groups reach text_word through a variable, so a search of its calls does not find
+# them.
 INDIRECT_GROUPS = {"key", "key_hint", "key_word", "correction_ask", "correction_effect",
                    "correction_tab", "editor_fresh", "editor_instead", "editor_usual"}
 
@@ -13,7 +14,8 @@ def make_constant(key):
 
 
 def list_counted(keys, code):
-    """MSG_DAY_MON + n reaches the messages that follow it, as long as their keys begin alike."""
+    """Yields the keys that are reached by arithmetic. MSG_DAY_MON + n reaches the messages that
+    follow it, as long as their keys begin alike."""
     firsts = set(re.findall(r"(MSG_\w+) \+ ", code))
     stem = None
     for key in keys:
@@ -26,7 +28,8 @@ def list_counted(keys, code):
 
 
 def is_pasted(constant, pastes, names):
-    """MSG_ACCEPT_##name##_HOW reaches a message if the code has the name in the middle."""
+    """Returns whether token pasting can form the constant. MSG_ACCEPT_##name##_HOW can if the
+    middle part occurs as a name in the code."""
     return any(constant.startswith(head) and constant.endswith(tail)
                and constant[len(head):len(constant) - len(tail)] in names for head, tail in pastes)
 
@@ -46,7 +49,8 @@ def make_sample(code, *keys):
              make_sample("#define X(name) MSG_A_##name##_DO\nX(ONE)", "a.one_do"),
              make_sample("", "a.stored") | {"assets/lang/phrases.tsv": "a.stored\tA\tA\n"}])
 def messages(tree):
-    """A group that text_word reads counts as a whole, because its words may come from records."""
+    """Reports the messages that no code uses. All messages of a group that text_word reads count as
+    used, because the keys to look up may come from stored records."""
     code = "\n".join(C_TOKEN.sub(lambda m: m["string"] or "", source.text)
                      for source in tree.c("src"))
     names = set(re.findall(r"\w+", code))

@@ -1,4 +1,5 @@
-"""Only core/domain defines the terms for a request's status, and only request_say words it."""
+"""Checks that only core/domain defines a request's status, and that only request_say puts it into
+words."""
 import re
 
 from tree import check
@@ -7,9 +8,10 @@ EXEMPT = r"src/core/(domain/request(_sql)?\.[ch]|i18n/passed_words\.c|migrations
 STATE = "(?:filed|taken|working|done|confirmed|refused|withdrawn)"
 ONLY_OF_REQUESTS = "(?:filed|taken|working|done|confirmed|withdrawn)"
 CONSTANT = r"REQUEST_(?:FILED|TAKEN|WORKING|DONE|CONFIRMED|REFUSED|WITHDRAWN|PROVISIONAL)\b"
-# A column without a table's name, later in a statement that reads or writes requests.
+# Matches an SQL statement on the table `request`, from the table's name up to a column name that
+# has no table prefix.
 BARE = r"\b(?:FROM|JOIN|UPDATE) request\b[^;]*?(?<![.\w])"
-# The usual names of the structs that describe a request.
+# Matches the usual names of variables that hold a request's struct, followed by a member access.
 FIELD = r"\b(?:summary|need|matter|ticket|view)(?:->|\.)"
 
 RULES = [
@@ -52,7 +54,8 @@ def code(statement):
              code("run(\"SELECT b.state NOT IN('cancelled', 'refused')\")"),
              code("is_late = request_is_late(ticket->due_at, now) || now > alarm->due_at")])
 def request_terms(tree):
-    """No file decides by itself whether a request is open, when it is due or whether it is late."""
+    """Reports each file outside EXEMPT that decides by itself whether a request is open, when it is
+    due or whether it is late, or that turns its state into text."""
     rules = [(pattern, f"core/domain/request.h and request_sql.h define {what}")
              for pattern, what in RULES] + [(WORDS, "request_say words a request's state")]
     return [source.says(source.line_of(match.end()), what)

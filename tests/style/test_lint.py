@@ -12,7 +12,8 @@ from lint import RECENT_FILES
 
 ROOT = Path(__file__).resolve().parents[2]
 NULL_READ = "int read_nothing(void)\n{\n    int *nothing = 0;\n    return *nothing;\n}\n"
-# A file with a finding, and the name under which its linter reports that finding.
+# For each path: source code with a planted fault, and the name under which its linter reports that
+# fault.
 FINDINGS = {
     "src/a.c": (NULL_READ, "NullDereference"),
     "src/b.h": ("static inline int same(int a)\n{\n    return a - a;\n}\n", "redundant-expression"),

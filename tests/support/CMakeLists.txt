@@ -22,7 +22,8 @@ target_compile_definitions(store_fixture PRIVATE
   YIZHAN_NEW_DATABASE="${CMAKE_CURRENT_SOURCE_DIR}/new_database.sh"
   YIZHAN_PROGRAMS="${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
 
-# Sets the clocks of a real program. It is preloaded, so it must not bring a sanitizer of its own.
+# This library sets the clocks of a real program. It is preloaded, so it must not bring a sanitizer
+# of its own.
 add_library(soak-clocks MODULE clocks.c)
 target_compile_options(soak-clocks PRIVATE -Wall -Wextra -O2)
 set_target_properties(soak-clocks PROPERTIES PREFIX ""

@@ -14,17 +14,19 @@
 #include "lib/sqlite/db.h"
 #include "support/check.h"
 
-/* A long history stays quick, because only the first ops of each kind have bystanders. */
+/* Only the first few ops of each kind are applied among look-alike rows, so that a long history
+ * stays quick. */
 constexpr int OPS_OF_A_KIND = 6;
 constexpr int MECHANISMS_MAX = 200;
 constexpr int TABLES_MAX = 200;
 
-/* Every look-alike has other values in these columns, and its rows still refer to each other. */
+/* A look-alike row is a copy of a real row that no op should touch. It has different values in
+ * these id columns, changed so that look-alikes still refer to each other. */
 static const char id_columns[] =
     " id op ticket number lead merged_into job person new_person kept other own_op sealed thing"
     " posting claim source offer volunteer event import subject channel device alarm session badge"
     " attempt card former kin target made_op was_op ";
-/* Those at other stations also differ in these. */
+/* Look-alike rows at other stations also differ in these columns. */
 static const char station_columns[] =
     " station origin kiosk estate grid grp wall map programme member owner steward batch item ";
 /* An op with one of these fields is about a single record. */
@@ -34,23 +36,29 @@ static const char content_tables[] =
     " content content_privacy content_version picture publication retired_content session_off"
     " timeline ";
 
-/* These ops change the content of all stations, or only set up the world. */
+/* No look-alike rows are added for these ops, which change the content of all stations or only set
+ * up the test. */
 static const char shared_ops[] =
     " publish edit edit_back edit_begin edit_end timelines enroll grant ";
 
-/* Each look-alike has the first character of its texts, and a shift of its numbers. */
+/* Each set of look-alike rows has a `mark`, which replaces the first character of its texts, and a
+ * `shift`, which is added to its numbers. */
 #define LOOK_ALIKES                                                                                \
     "(SELECT '!' AS mark, -2000000 AS shift, 1 AS is_far UNION ALL VALUES('~', 2000000, 1),"       \
     " ('#', -1000000, 0), ('}', 1000000, 0))"
 
 struct table_copy {
     const char *name;
-    sqlite3_stmt *add, *remove; /* Both return the bystanders' rows. */
-    uint64_t digest;            /* 0: the table has no bystanders now */
+    /* Both statements return the look-alike rows that they add or remove. */
+    sqlite3_stmt *add, *remove;
+    /* A hash of the table's look-alike rows, or 0 if it has none now. */
+    uint64_t digest;
 };
 
 struct bystanders {
-    const struct mechanism *mechanisms[MECHANISMS_MAX]; /* first, so that the store leads here */
+    /* This member comes first, so that the store's pointer to it can be cast back to this
+     * struct. */
+    const struct mechanism *mechanisms[MECHANISMS_MAX];
     struct mechanism copies[MECHANISMS_MAX];
     struct derived_row derived[MECHANISMS_MAX + TABLES_MAX];
     sqlite3 *db;
@@ -68,7 +76,7 @@ static bool is_listed(const char *list, const char *name)
     return strstr(list, word) != nullptr;
 }
 
-/* Frees the text. */
+/* Prepares the statement, and frees the buffer with its text. */
 static sqlite3_stmt *prepare(sqlite3 *db, struct buf *sql)
 {
     sqlite3_stmt *statement = nullptr;
@@ -80,8 +88,9 @@ static sqlite3_stmt *prepare(sqlite3 *db, struct buf *sql)
     return statement;
 }
 
-/* A press rightly joins any untaken alarm of its kiosk, so look-alike alarms are of other kiosks.
- */
+/* Returns whether every look-alike row differs from its original in this column. That includes an
+ * alarm's kiosk, because a press of the emergency button rightly joins any alarm of the same kiosk
+ * that staff have not yet taken. */
 static bool always_differs(const char *table, const char *column)
 {
     return is_listed(id_columns, column) ||
@@ -98,7 +107,8 @@ static void put_column(const char *table, const char *name, const char *type, st
         differs = "l.is_far";
     }
     if (differs != nullptr && str_equal(type, "TEXT")) {
-        /* An empty station means all stations, and any other empty text means none. */
+        /* An empty `station` means all stations, so it is altered like any other value. In other
+         * columns, '' (none) and 'hub' are kept as they are. */
         buf_printf(add, "iif(%s AND t.%s NOT IN(%s), l.mark || substr(t.%s, 2), t.%s)", differs,
                    name, str_equal(name, "station") ? "" : "'', 'hub'", name, name);
         buf_printf(remove, " OR %s GLOB '[!~#}]*'", name);
@@ -126,7 +136,7 @@ static void prepare_table(sqlite3 *db, struct table_copy *table)
     }
     sqlite3_finalize(column);
     buf_printf(&add, " FROM %s t, " LOOK_ALIKES " l WHERE (l.is_far OR ?1)", table->name);
-    /* Every world has a week of sessions, and only the booked ones are worth the time. */
+    /* Only booked sessions are copied, to save time: every test world has a week of sessions. */
     if (is_listed(" session session_place pool ", table->name)) {
         buf_printf(&add, " AND t.%s IN (SELECT session FROM booking)",
                    str_equal(table->name, "session") ? "id" : "session");
@@ -189,7 +199,8 @@ static uint64_t digest_rows(sqlite3_stmt *rows)
 void bystanders_add(struct bystanders *all, bool has_near)
 {
     if (!all->has_deferred_keys) {
-        /* The look-alikes' ops are not in the log. This holds until the transaction ends. */
+        /* Foreign keys are deferred until the transaction ends, because the look-alikes' ops are
+         * not in the log. */
         CHECK_INT(
             sqlite3_exec(all->db, "PRAGMA defer_foreign_keys = ON", nullptr, nullptr, nullptr),
             SQLITE_OK);
@@ -281,8 +292,9 @@ static void put_filled_tables(struct bystanders *all, struct buf *out)
     CHECK_INT(sqlite3_reset(all->filled), SQLITE_OK);
 }
 
-/* Adds the hooks to the features. Most tables are empty, and the rebuild would spend half its time
- * on copying and comparing them, so it is not told of them. */
+/* Copies the list of features, and adds the hooks that add and remove look-alikes. Empty tables are
+ * left out of the copy: most tables are empty, and the rebuild would spend half its time on copying
+ * and comparing them. */
 static void copy_mechanisms(struct bystanders *all, const struct mechanism *const *own,
                             const char *filled)
 {
@@ -317,7 +329,8 @@ enum status bystanders_rebuild(struct store *hub, bool *same, char *difference, 
     hub->mechanisms = all.mechanisms;
     enum status status = store_rebuild(hub, same, difference, size);
     hub->mechanisms = own;
-    catalogue_forget(hub); /* It was made with the longer list. */
+    /* The cached catalogue was made with the longer list of features, so it is dropped. */
+    catalogue_forget(hub);
     put_filled_tables(&all, &after);
     if (status == OK && *same && !str_equal(before.data, after.data)) {
         *same = false;
@@ -352,7 +365,8 @@ static void add_link(struct crawl *crawl, const char *path, int depth)
             return;
         }
     }
-    /* The pages of posts rightly look for namesakes at other stations. */
+    /* The pages under "posts" (staff positions) are skipped, because they rightly look for people
+     * of the same name at other stations. */
     if (crawl->len < PAGES_MAX && !str_equal(path, "posts") && strncmp(path, "out/", 4) != 0) {
         crawl->pages[crawl->len++] = (struct crawled_page){.path = path, .depth = depth};
     }
@@ -363,7 +377,8 @@ static const char *or_empty(const char *text)
     return text != nullptr ? text : "";
 }
 
-/* Returns the page's words. The first reading also notes where its rows and tabs lead. */
+/* Returns the text of a staff page. On the first reading, it also queues the pages that the page's
+ * rows and tabs link to. */
 static const char *read_page(struct crawl *crawl, const struct crawled_page *at)
 {
     SCOPED_BUF words = {};

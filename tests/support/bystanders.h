@@ -13,19 +13,24 @@
 #include "core/crypto/keys.h"
 #include "core/store/store.h"
 
-/* store_rebuild among bystanders. It fails the test if one is changed. */
+/* Runs store_rebuild with bystanders, which are look-alike copies of rows that no op should touch.
+ * Fails the test if one is changed. */
 enum status bystanders_rebuild(struct store *hub, bool *same, char *difference, size_t size);
-/* Fails the test if the other stations' look-alikes change a ledger page of the station demo. */
+/* Fails the test if adding look-alike rows at other stations changes any staff page of the station
+ * "demo". */
 void bystanders_check_pages(struct store *hub, const struct hub_keys *keys);
 
-/* The following let a test place them itself, within one transaction on SQLite. */
+/* The following functions let a test add and remove the look-alike rows itself, within one
+ * transaction on SQLite. */
 struct bystanders *bystanders_open(struct store *hub);
 void bystanders_close(struct bystanders *all);
-/* Returns false for an op that rightly changes the records of all stations. */
+/* Returns whether ops of this kind can be checked among look-alike rows. That is not so for an op
+ * that rightly changes the records of all stations. */
 bool bystanders_suit(enum op_kind kind);
-/* With `has_near`, there are also look-alikes at each record's own station. */
+/* Adds the look-alike rows at other stations. With `has_near`, also adds some at each record's own
+ * station. */
 void bystanders_add(struct bystanders *all, bool has_near);
-/* Fails the test, and names the cause, if one has changed. */
+/* Removes the look-alike rows. If one has changed, fails the test and names `cause`. */
 void bystanders_remove(struct bystanders *all, const char *cause);
 
 #endif

@@ -49,8 +49,8 @@ def create_database(server_url):
 
 
 def as_owner(ends_with=None):
-    """Options for a subprocess, because the server refuses to run as root. It gets the signal
-    `ends_with` when this process ends."""
+    """Returns subprocess options that switch to the user postgres, because the server refuses to
+    run as root. The child gets the signal `ends_with` when this process ends."""
     def prepare():
         if os.geteuid() == 0:
             user = pwd.getpwnam("postgres")
@@ -76,7 +76,8 @@ def hold_port():
 
 
 class Server:
-    """The hub's user is no superuser, and text is ordered by language, as on a managed server."""
+    """A temporary PostgreSQL server. As on a managed server, the hub's user is not a superuser, and
+    text is sorted by a language's rules."""
 
     def __init__(self, standby_of=None, settings=("fsync=off", "max_wal_size=64MB"), programs=None):
         self.programs = programs

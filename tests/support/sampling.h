@@ -11,7 +11,8 @@ static inline int sampling_choose(int in_sample, int in_full)
     return value != nullptr && strcmp(value, "1") == 0 ? in_sample : in_full;
 }
 
-/* CI sets another turn for each commit. It is 0 elsewhere. */
+/* Returns a number that varies which sample is run. CI sets a different one for each commit, and
+ * elsewhere it is 0. */
 static inline unsigned long sampling_turn(void)
 {
     const char *value = getenv("YIZHAN_TURN");

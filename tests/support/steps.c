@@ -20,7 +20,9 @@ struct ledger_page steps_walk(const struct ledger_asker *asker, const char *path
         } else if (part != nullptr && part->go != nullptr) {
             path = part->go;
         } else {
-            CHECK_STR(page.path, *steps); /* It has no such part. */
+            /* The page has no part with the id that this step names. This check always fails, and
+             * prints the page's path and that id. */
+            CHECK_STR(page.path, *steps);
             return page;
         }
     }

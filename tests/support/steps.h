@@ -1,4 +1,4 @@
-/* Goes through staff pages as a kiosk does. */
+/* Helpers that navigate through staff pages as a kiosk does. */
 #ifndef SUPPORT_STEPS_H
 #define SUPPORT_STEPS_H
 
@@ -8,8 +8,8 @@
 
 #define STEPS(...) ((const char *const[]){__VA_ARGS__, nullptr})
 
-/* Each step is typed if the page asks for a text, and is otherwise the id of a part that leads on.
- * `steps` ends with NULL, and may be NULL. Returns the last page. */
+/* Walks from `path` and returns the last page. Each step is typed if the page asks for a text, and
+ * is otherwise the id of the part to follow. `steps` ends with NULL, and may be NULL. */
 struct ledger_page steps_walk(const struct ledger_asker *asker, const char *path,
                               const char *const *steps, struct arena *arena);
 

@@ -1,4 +1,4 @@
-# The tests with the label `tools` need root, or what the launcher downloads and installs for them.
+# The tests with the label `tools` need root, or what ./yizhan downloads and installs for them.
 # ctest disables them unless YIZHAN_PREPARED is set, as it is by `./yizhan test`.
 get_property(tests GLOBAL PROPERTY TESTS_WITH_TOOLS)
 list(JOIN tests " " tests)

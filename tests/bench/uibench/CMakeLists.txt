@@ -7,7 +7,8 @@ target_link_libraries(uibench PRIVATE flags base PkgConfig::JANSSON PkgConfig::X
 add_executable(uibench-floor EXCLUDE_FROM_ALL floor.c)
 target_compile_definitions(uibench-floor PRIVATE _GNU_SOURCE)
 target_link_libraries(uibench-floor PRIVATE flags PkgConfig::X11 Xext)
-# A floor that drew its frames slowly would make every other start look better.
+# uibench-floor is the minimal program that serves as the baseline for start times. If it drew
+# slowly, every other program would look better than it is.
 target_compile_options(uibench-floor PRIVATE -O3)
 
 add_executable(uibench-sdl EXCLUDE_FROM_ALL floor_sdl.c)

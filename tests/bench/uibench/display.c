@@ -14,15 +14,15 @@ constexpr int COLUMNS = 8;
 constexpr int COLOURS_LEAST = 6;
 constexpr int DEPTH = 24;
 constexpr int RGB = 0xffffff;
-constexpr int ROOT_COLOUR = 0xff00ff; /* which no measured program shows */
+constexpr int ROOT_COLOUR = 0xff00ff; /* a colour that no measured program shows */
 
 struct display {
     Display *x;
     int width, height;
     struct area region;
-    XShmSegmentInfo segment; /* both images are read into it */
+    XShmSegmentInfo segment; /* the shared memory into which both images are read */
     XImage *column_image, *region_image;
-    uint32_t columns[]; /* as they were read last */
+    uint32_t columns[]; /* the pixels of the columns, as they were last read */
 };
 
 static bool share_memory(struct display *display)
@@ -95,7 +95,8 @@ void display_set_button(struct display *display, bool is_down)
     XFlush(display->x);
 }
 
-/* Xlib ends the program if the server refuses. */
+/* Reads the screen's pixels at (x, y) into `image` and returns them. No error check is needed,
+ * because Xlib ends the program if the X server refuses. */
 static const uint32_t *read_pixels(struct display *display, XImage *image, int x, int y)
 {
     XShmGetImage(display->x, DefaultRootWindow(display->x), image, x, y, AllPlanes);

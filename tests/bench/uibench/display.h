@@ -10,20 +10,22 @@ struct area {
 
 struct display;
 
-/* `region` is what display_hash_region reads. NULL: the display cannot be used. */
+/* Opens the X display with this number, or returns NULL if it cannot be used. `region` is the
+ * rectangle that display_hash_region reads. */
 struct display *display_open(int number, int width, int height, struct area region);
 void display_close(struct display *display);
 
-/* Returns when the server has moved the pointer. */
+/* Moves the pointer, and returns once the X server has done so. */
 void display_move(struct display *display, int x, int y);
-/* Does not wait for the server. */
+/* Presses or releases the pointer's button without waiting for the X server. */
 void display_set_button(struct display *display, bool is_down);
 
 uint64_t display_hash_region(struct display *display);
-/* Reads eight columns, each one pixel wide: a cheap sample of the whole screen. */
+/* Returns a hash of eight columns of the screen, each one pixel wide, as a cheap sample of the
+ * whole screen. */
 uint64_t display_hash_columns(struct display *display);
-/* Whether the columns read last show more than an empty window: a fifth of them is covered, in at
- * least six colours. */
+/* Returns whether the pixel columns that display_hash_columns last read show more than an empty
+ * window: a fifth of them is covered, in at least six colours. */
 bool display_has_content(const struct display *display);
 
 #endif

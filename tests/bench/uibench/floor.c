@@ -25,7 +25,8 @@ struct window {
     unsigned width, height;
 };
 
-/* Stripes, because the harness takes a screen of few colours for an empty one. */
+/* Returns the colour of pixel row `y` in the first or second frame. The frames are striped, because
+ * the benchmark harness treats a screen of few colours as empty. */
 static uint32_t colour_at(unsigned y, bool is_second)
 {
     return y / STRIPE * 0x0f0b07 + (is_second ? 0x400000 : 0x20);

@@ -1,5 +1,5 @@
-/* uibench-sdl: the floor of any SDL2 program's start. It opens a window over the whole display and
- * shows one frame of stripes, and another one whenever a button is released. */
+/* uibench-sdl: the baseline for the start time of any SDL2 program. It opens a window over the
+ * whole display and shows one frame of stripes, and another one whenever a button is released. */
 #include <stdio.h>
 #include <stdlib.h>
 
@@ -17,7 +17,8 @@ static bool show(SDL_Window *window, bool is_second)
     return surface != nullptr && SDL_UpdateWindowSurface(window) == 0;
 }
 
-/* With the kiosk's shortcuts (src/kiosk/window/window.c), or this would be no floor. */
+/* Opens the window with the kiosk's own start-up shortcuts (src/kiosk/window/window.c). Without
+ * them this would not be a lower bound. */
 static SDL_Window *open_window(void)
 {
     SDL_Rect all = {};

@@ -39,7 +39,8 @@ struct plan {
     int64_t taps, cpu_taps, idle_s, settle_ms, nice;
 };
 
-/* Reads n numbers with commas between them. Returns 0, or EXIT_USAGE after a complaint. */
+/* Parses the value of a command-line option as n comma-separated numbers of pixels. Returns 0, or
+ * prints an error and returns EXIT_USAGE. */
 static int read_pixels(const char *const *values, int option, int *out, int n)
 {
     const char *at = values[option];

@@ -4,13 +4,16 @@
 
 enum {
     START_MS_MAX = 60000,
-    START_REST_MS = 1500, /* a start is over when the screen has not changed for so long */
-    HOLD_MS = 40,         /* from press to release */
+    /* the program has finished starting when the screen has not changed for this long */
+    START_REST_MS = 1500,
+    HOLD_MS = 40, /* from press to release */
     ANSWER_MS_MAX = 2000,
-    REST_MS = 25, /* an answer is over when the screen has not changed for so long */
+    REST_MS = 25, /* the reaction to a tap is over when the screen has not changed for this long */
     CHANGING_MS_MAX = 1000,
-    GAP_MS = 5,     /* before each tap, and up to JITTER_MS more, */
-    JITTER_MS = 35, /* so that taps do not fall into step with a program's frame timer */
+    GAP_MS = 5, /* the pause before each tap */
+    /* the most that is randomly added to that pause, so that taps do not fall into step with a
+     * program's frame timer */
+    JITTER_MS = 35,
     CPU_GAP_MS = 120,
     CPU_LATE_MS = 500,
 };
@@ -76,7 +79,8 @@ static void move_to_next_place(struct run *run)
     display_move(run->display, place.x, place.y);
 }
 
-/* Reads the region until it differs from `before`, and returns when that was; 0: not by `until`. */
+/* Polls the watched screen region until its hash differs from `before`, and returns the time at
+ * which it did. Returns 0 if it has not changed by `until`. */
 static double wait_for_change(struct run *run, uint64_t before, double until)
 {
     while (processes_now_ms() < until) {
@@ -88,7 +92,7 @@ static double wait_for_change(struct run *run, uint64_t before, double until)
     return 0;
 }
 
-/* Returns when the screen changed last. */
+/* Waits until the screen stops changing, and returns the time of its last change. */
 static double wait_for_rest(struct run *run, double first)
 {
     uint64_t shown = display_hash_columns(run->display);
@@ -104,7 +108,8 @@ static double wait_for_rest(struct run *run, double first)
     return last;
 }
 
-/* False: the region did not change, or it changed before the release. */
+/* Times one tap, from the release to the first and to the last change on the screen. Returns false
+ * if the watched region did not change, or changed before the release. */
 static bool time_tap(struct run *run, double *first_ms, double *last_ms)
 {
     uint64_t before = display_hash_region(run->display);
@@ -128,7 +133,7 @@ static int compare(const void *a, const void *b)
     return (*x > *y) - (*x < *y);
 }
 
-/* By nearest rank; sorts the values. */
+/* Returns a percentile by the nearest-rank method. It sorts the values. */
 static double percentile(double *values, int n, int percent)
 {
     qsort(values, (size_t)n, sizeof *values, compare);
@@ -154,8 +159,9 @@ void measure_taps(struct run *run, int taps)
     json_object_set_new(run->figures, "missed", json_integer(taps - n));
 }
 
-/* The screen is not polled here, so the server works only for the program, apart from two readings
- * for each tap. Their cost is measured afterwards and subtracted. */
+/* Measures the CPU time per tap of the program and of the X server. The screen is not polled here,
+ * so the server works only for the program, apart from two screen reads for each tap. Their cost is
+ * measured afterwards and subtracted. */
 void measure_tap_cpu(struct run *run, int taps)
 {
     struct processes *all = &run->processes;

@@ -19,17 +19,18 @@ struct run {
     json_t *figures;
 };
 
-/* Starts the program. start_ms: until it shows content. Returns when the screen has come to rest.
- */
+/* Starts the program and records as start_ms the time until it shows content. Returns once the
+ * screen has stopped changing. */
 void measure_start(struct run *run, const char *command, int display_number);
-/* idle_cpu_s and idle_wakeups: while nobody touches the screen. */
+/* Measures idle_cpu_s and idle_wakeups while the screen is not touched. */
 void measure_idle(struct run *run, int seconds);
-/* p50_ms and p95_ms: from the release of the button until the region changes. last_change_p50_ms:
- * until the whole screen has stopped changing. missed: taps whose release changed nothing. */
+/* Taps the screen and records the latencies. p50_ms and p95_ms run from the release of the button
+ * until the watched screen region changes, and last_change_p50_ms until the whole screen has
+ * stopped changing. `missed` counts the taps whose release changed nothing. */
 void measure_taps(struct run *run, int taps);
-/* cpu_ms and x_cpu_ms: what one tap costs the program and the X server. */
+/* Records the CPU time that one tap costs the program (cpu_ms) and the X server (x_cpu_ms). */
 void measure_tap_cpu(struct run *run, int taps);
-/* The program's proportional set size in MB, under this name. */
+/* Records the program's proportional set size in MB under this name. */
 void measure_memory(struct run *run, const char *name);
 
 #endif

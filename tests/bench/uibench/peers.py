@@ -12,8 +12,8 @@ import string
 
 HERE = pathlib.Path(__file__).resolve().parent
 
-PLACES = ((284, 386), (120, 80))  # the first tile, and the button that leads back
-REGION = (48, 620, 200, 60)  # changes with the screen in every peer
+PLACES = ((284, 386), (120, 80))  # where to tap: the first tile, and the button that leads back
+REGION = (48, 620, 200, 60)  # a region that changes with the screen in every measured program
 
 TILES = (("浏览服务", "#1F7A8C"), ("预约活动", "#BF4342"), ("提交诉求", "#2E6F40"),
          ("骑手驿站", "#C77D0A"), ("共享空间", "#5B4B8A"), ("微心愿", "#B5446E"),
@@ -30,8 +30,8 @@ ITEMS = [(f"{NAMES[i % 10]}（第{i + 1}项）", LINES[i % 4],
           f"地点：{ROOMS[i % 5]}，{i % 6 + 1}号窗口，请携带本人身份证件") for i in range(40)]
 FOOTER = "服务热线 12345　请轻触屏幕选择服务"
 
-# No window manager is there to size the window. The offer to translate would cover the header.
-# No host name resolves, so the browser calls nobody.
+# The window's size is given because there is no window manager. Translation is off because its
+# offer would cover the header. No host name resolves, so the browser makes no connections.
 CHROMIUM = ("chromium --kiosk --no-sandbox --disable-gpu --disable-quic --no-first-run"
             " --disable-background-networking --disable-component-update --disable-sync"
             " --window-size=1080,1920 --window-position=0,0 --disable-features=Translate"
@@ -48,8 +48,10 @@ def fill(name, folder, **values):
 
 
 def commands(floor, sdl_floor, folder):
-    """Shell commands by the peer's name. The floors are the paths of their programs, and
-    `folder` gets the peers' files. Whoever runs a command sets FRESH to an empty folder."""
+    """Returns, by name, the shell command of each program that the kiosk is compared with. `floor`
+    and `sdl_floor` are the paths of the baseline programs, and `folder` receives the files that the
+    programs need. Whoever runs a command must set the environment variable FRESH to an empty
+    folder."""
     tiles = "".join('<div class="tile" style="left: %dpx; top: %dpx; background: %s">%s</div>'
                     % (48 + i % 2 * 512, 208 + i // 2 * 396, colour, name)
                     for i, (name, colour) in enumerate(TILES))
@@ -63,7 +65,7 @@ def commands(floor, sdl_floor, folder):
         "sdl2": shlex.quote(sdl_floor),
         "qt6": f"{QT} {shlex.quote(str(window))}",
         "chromium": f'{CHROMIUM} --user-data-dir="$FRESH" {page}',
-        # This one keeps its profile between runs, and does not wait for the next frame.
+        # This variant keeps its profile between runs, and does not wait for the next frame.
         "chromium-warm": f"{CHROMIUM} --disable-frame-rate-limit --disable-gpu-vsync"
                          f" --user-data-dir={profile} {page}",
     }

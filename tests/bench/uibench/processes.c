@@ -24,7 +24,7 @@ constexpr int STAT_CHILDREN_SYSTEM = 17;
 
 /* ---- reading /proc ---- */
 
-/* 0 if the process is gone. */
+/* Returns a numeric field of /proc/PID/stat, or 0 if the process is gone. */
 static int64_t stat_field(pid_t pid, int field)
 {
     char path[PATH_SIZE], line[1024] = "";
@@ -42,7 +42,8 @@ static int64_t stat_field(pid_t pid, int field)
     return at != nullptr ? strtoll(at, nullptr, 10) : 0;
 }
 
-/* The number after the label that begins a line of the file; 0 if the file is gone. */
+/* Returns the number that follows `label` at the start of a line of the file, or 0 if the file is
+ * gone. */
 static int64_t labelled_number(const char *path, const char *label)
 {
     char line[256];
@@ -65,7 +66,7 @@ struct pids {
     size_t n;
 };
 
-/* The entries of a folder of /proc that are numbers. */
+/* Lists the process or thread ids in a folder of /proc, which are its numeric entries. */
 static void list_ids(const char *path, struct pids *out)
 {
     DIR *folder = opendir(path);
@@ -80,7 +81,8 @@ static void list_ids(const char *path, struct pids *out)
     closedir(folder);
 }
 
-/* Every descendant of this process, except the server and its descendants. */
+/* Lists the measured program's processes: every descendant of this process, except the X server and
+ * its descendants. */
 static void list_program(const struct processes *all, struct pids *out)
 {
     struct pids every;
@@ -136,7 +138,8 @@ void processes_init(struct processes *all)
     *all = (struct processes){};
     sigprocmask(SIG_BLOCK, &set, nullptr);
     prctl(PR_SET_CHILD_SUBREAPER, 1UL);
-    prctl(PR_SET_TIMERSLACK, 1000UL); /* nanoseconds: the screen is read every 150 microseconds */
+    /* Set the timer slack, in nanoseconds, low enough to read the screen every 150 microseconds. */
+    prctl(PR_SET_TIMERSLACK, 1000UL);
 }
 
 static pid_t spawn(struct processes *all, char *const argv[])
@@ -150,7 +153,9 @@ static pid_t spawn(struct processes *all, char *const argv[])
         int nothing = open("/dev/null", O_RDWR);
         sigprocmask(SIG_UNBLOCK, &set, nullptr);
         prctl(PR_SET_PDEATHSIG, (unsigned long)SIGTERM);
-        setpgid(0, 0); /* A new session would be scheduled apart, whatever --nice says. */
+        /* Use a new process group instead of a new session, which the kernel would schedule
+         * separately whatever --nice says. */
+        setpgid(0, 0);
         for (int fd = STDIN_FILENO; nothing >= 0 && fd <= STDERR_FILENO; fd++) {
             dup2(nothing, fd);
         }
@@ -242,7 +247,9 @@ static void end_program(struct processes *all)
 void processes_end(struct processes *all)
 {
     end_program(all);
-    all->server = 0; /* now the server is listed, and ended in the same way */
+    /* With its id cleared, the server counts as part of the program, and is ended in the same
+     * way. */
+    all->server = 0;
     end_program(all);
 }
 

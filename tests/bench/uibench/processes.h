@@ -7,11 +7,12 @@
 #include <sys/types.h>
 
 struct processes {
-    pid_t server, program; /* 0: not started, or ended */
-    double ended_cpu_s;    /* of the program's processes that have ended */
+    pid_t server, program; /* each is 0 if that process has not been started, or has ended */
+    double ended_cpu_s;    /* the CPU time of the program's processes that have ended */
 };
 
-/* From here on SIGINT and SIGTERM are only noticed by processes_sleep. */
+/* Initialises *all and blocks SIGINT and SIGTERM, so that from then on only processes_sleep notices
+ * them. */
 void processes_init(struct processes *all);
 /* Starts Xvfb and returns the number of its display. */
 int processes_start_server(struct processes *all, int width, int height);
@@ -20,11 +21,12 @@ void processes_start_program(struct processes *all, const char *command, int dis
 bool processes_is_running(struct processes *all);
 /* Ends the program and the server, each process by its id. */
 void processes_end(struct processes *all);
-/* Prints the sentence, ends the processes and exits. */
+/* Prints `sentence` as an error, ends the X server and the measured program, and exits with a
+ * failure. */
 [[noreturn]] void processes_fail(struct processes *all, const char *sentence);
 
 double processes_now_ms(void);
-/* Fails if the run is interrupted meanwhile. */
+/* Sleeps for `ms`. If SIGINT or SIGTERM arrives meanwhile, the benchmark ends with a failure. */
 void processes_sleep(struct processes *all, double ms);
 
 double processes_server_cpu_s(const struct processes *all);

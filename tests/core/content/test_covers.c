@@ -1,4 +1,4 @@
-/* Which cover an event gets, and which descriptions carry it. */
+/* Tests which cover picture an event gets, and which descriptions of the event include it. */
 #include "support/check.h"
 
 #include <unistd.h>

@@ -23,7 +23,9 @@ static struct notice make_call_off(int days)
                            .is_sudden = true};
 }
 
-/* A small screen shows the second notice only if the home needs both. */
+/* Checks that the notice of a station's closure is on the home screen. It must be the first notice,
+ * or the second with `needs_both` set, because a small screen shows a second notice only if that
+ * flag is set. */
 static void check_closure_is_shown(int closed_in, int off_in, bool has_important)
 {
     day_number today = find_today();

@@ -1,5 +1,6 @@
-/* Compares catalogues that share their pages with catalogues that read every row for themselves,
- * while generated edits change the errands. */
+/* Tests that catalogues which share their parsed guide pages equal catalogues which parse every
+ * content row themselves, while generated edits change the pages of the guide to official
+ * errands. */
 #include "support/check.h"
 
 #include <pthread.h>
@@ -17,7 +18,8 @@ constexpr int PAGES = 40;
 constexpr int EDITS = 150;
 constexpr int THREADS = 3;
 
-/* The texts of the rows by the number in their ids; NULL where a page is removed. */
+/* The text of each page's content row, indexed by the number in the page's id. It is NULL for a
+ * removed page. */
 struct edited {
     const char *texts[PAGES];
     uint32_t seed;
@@ -62,7 +64,9 @@ static void write_page(struct edited *edited, uint32_t number)
     edited->texts[number] = content_object_to_row("page", page, &edited->arena);
 }
 
-/* The edits first add every page. Later they rewrite or remove pages, and once half of them. */
+/* Applies round `step` of the generated edits, fills `rows` with the resulting content and returns
+ * their number. Round 0 adds every page. Later ones rewrite or remove a page, and the middle one
+ * removes half of them. */
 static size_t make_rows(struct edited *edited, int step, struct content_row rows[PAGES + 1])
 {
     size_t n = 0;
@@ -105,7 +109,8 @@ struct run {
     int differences, shared_pages;
 };
 
-/* A draft has the shared objects, except for the one that it changes. */
+/* Returns whether an editor's draft of the content gives the same catalogue with and without
+ * sharing parsed rows. A draft uses the shared objects, except for the one that it changes. */
 static bool is_draft_same(struct run *run, const struct content_row *rows, size_t n,
                           struct arena *arena)
 {
@@ -122,7 +127,9 @@ static bool is_draft_same(struct run *run, const struct content_row *rows, size_
     return is_same && str_equal(describe(&quick, arena), describe(&plain, arena));
 }
 
-/* The first catalogue must also stay as it is while its pages are replaced. */
+/* Thread function: after each generated edit, compares the catalogue built with shared pages and
+ * the one built without. The first catalogue that was built must also stay unchanged while its
+ * pages are replaced. */
 static void *compare_edits(void *argument)
 {
     struct run *run = argument;
@@ -206,7 +213,8 @@ static bool begins_with_word(const char *name, const char *word)
     return strlen(chinese) >= strlen("医保卡") && str_starts(name, chinese);
 }
 
-/* Walks over all pages for the topic in which an errand is listed besides its own, or NULL. */
+/* Searches all pages for a second topic under which this entry of the guide to official errands is
+ * listed, and returns that topic or NULL. */
 static const char *find_other_topic(const struct catalogue *catalogue, const struct page *errand,
                                     struct arena *arena)
 {

@@ -1,4 +1,5 @@
-/* The short lists that loops search give the same answers as all edits, on generated edits. */
+/* Tests with generated content edits that look-ups in the shortened lists of edits_list_leading and
+ * edits_index_by_id give the same results as look-ups in all edits. */
 #include "base/hash.h"
 #include "core/content/diff/edit.h"
 #include "core/content/diff/repointed.h"

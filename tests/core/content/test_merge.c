@@ -10,7 +10,7 @@
 struct example {
     enum merge_rule rule;
     const char *base, *mine, *current, *result;
-    const char *flags; /* c: a clash; e: an English text to check */
+    const char *flags; /* c: a clash is expected; e: an English text must be checked */
 };
 
 #define P(heading, body) "{'heading':'" heading "','body':'" body "'}"
@@ -19,7 +19,7 @@ struct example {
 
 // clang-format off
 static const struct example examples[] = {
-    /* Paragraphs. */
+    /* Cases that merge lists of paragraphs. */
     {MERGE_YIELD, "[" P("a", "1") "," P("b", "2") "]", "[" P("a", "x") "," P("b", "2") "]",
      "[" P("n", "0") "," P("a", "1") "," P("c", "y") "]",
      "[" P("n", "0") "," P("a", "x") "," P("c", "y") "]", ""},
@@ -33,7 +33,7 @@ static const struct example examples[] = {
      "[" P("a", "1") "," P("b", "y") "]", "[" P("a", "1") "]", ""},
     {MERGE_UNDO, "[" P("a", "1") "," P("b", "2") "]", "[" P("a", "1") "]",
      "[" P("a", "1") "," P("c", "y") "]", "[" P("a", "1") "," P("c", "y") "]", "c"},
-    /* Lines and languages. */
+    /* Cases that merge multi-line texts, and texts in two languages. */
     {MERGE_YIELD, "'a\\nb'", "'x\\nb'", "'a\\nb\\nc'", "'x\\nb\\nc'", ""},
     {MERGE_UNDO, "'a\\nshut'", "'a'", "'b\\nshut'", "'b'", ""},
     {MERGE_YIELD, "null", "'a'", "'b'", "'b'", "c"},
@@ -44,17 +44,18 @@ static const struct example examples[] = {
     {MERGE_YIELD, T("a", "A"), T("a", "A2"), T("b", "B"), T("b", "B"), "c"},
     {MERGE_YIELD, T("a", "A"), T("b", "B"), T("c", "A"), T("c", "A"), "c"},
     {MERGE_UNDO, "'shut'", "'open'", T("shut", "Shut"), "'open'", ""},
-    /* A date is not a line of text. */
+    /* A date is replaced whole, and is not merged like a line of text. */
     {MERGE_YIELD, "'2027-01-04'", "'2027-01-05'", "'2027-01-06'", "'2027-01-06'", "c"},
     {MERGE_STRICT, "'2027-01-04'", "'2027-01-05'", "'2027-01-06'", "'2027-01-06'", "c"},
     {MERGE_PREVAIL, "'2027-01-04'", "'1.5'", "'2027-01-06'", "'1.5'", "c"},
     {MERGE_PREVAIL, "[{'id':'a','to':'2027-01-04'}]", "[{'id':'a','to':'2027-01-05'}]",
      "[{'id':'a','to':'2027-01-06'}]", "[{'id':'a','to':'2027-01-05'}]", "c"},
-    /* Order. */
+    /* Cases that merge changes to the order of a list. */
     {MERGE_YIELD, IDS(a, b, c, d), IDS(b, a, c, d), IDS(a, b, d, c), IDS(b, a, d, c), ""},
     {MERGE_YIELD, IDS(a, b, c, d), IDS(b, c, a, d), IDS(b, c, d, a), IDS(b, c, d, a), "c"},
     {MERGE_PREVAIL, IDS(a, b, c, d), IDS(b, c, a, d), IDS(b, c, d, a), IDS(b, c, a, d), "c"},
-    /* Words, and values whose parts belong together. */
+    /* Cases that merge lists of words, and values that are replaced whole because their parts
+     * belong together. */
     {MERGE_YIELD, "null", "['b']", "['a']", "['a','b']", ""},
     {MERGE_UNDO, "['a']", "null", "['a','b']", "['b']", ""},
     {MERGE_YIELD, "['a']", "['b']", "['c']", "['c']", "c"},

@@ -1,4 +1,5 @@
-/* The lunar calendar, and the scene that follows from it. */
+/* Tests the lunar calendar, and the festival picture (scene) and greeting that are chosen from
+ * it. */
 #include "support/check.h"
 
 #include "base/scope.h"
@@ -67,7 +68,8 @@ static void test_days_of_a_scene(struct arena *arena)
     }
 }
 
-/* A station whose calendars have run out still gets each festival once a year. */
+/* A station whose holiday calendars have run out must still show each festival's picture once a
+ * year. */
 static void test_every_year_without_a_calendar(struct arena *arena)
 {
     static const char *const scenes[] = {"spring-festival", "dragon-boat", "mid-autumn",

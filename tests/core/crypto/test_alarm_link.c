@@ -1,4 +1,4 @@
-/* Only the hub's own link for an alarm opens that alarm. */
+/* Tests that an alarm can be opened only by the link that the hub has signed for it. */
 #include <string.h>
 
 #include "base/scope.h"
@@ -29,7 +29,8 @@ static void test_a_link_opens_its_alarm_and_no_altered_one_does(void)
         CHECK(!alarm_link_check(&keys, reference, found));
         *at = kept >= 'a' ? (char)(kept - 'a' + 'A') : kept;
     }
-    CHECK(alarm_link_check(&keys, reference, found)); /* now in capitals */
+    /* the link still works now that the loop has turned it into capitals */
+    CHECK(alarm_link_check(&keys, reference, found));
     CHECK_STR(found, alarm_id);
 }
 

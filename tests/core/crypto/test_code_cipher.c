@@ -1,4 +1,4 @@
-/* The shuffle behind short codes. */
+/* Tests the cipher that scrambles the short codes on slips. */
 #include <string.h>
 
 #include <sodium.h>
@@ -25,7 +25,7 @@ int main(void)
     CHECK(code_cipher_make(hub.sign_secret, kiosk.sign_public, &at_hub));
     CHECK(code_cipher_make(kiosk.sign_secret, hub.sign_public, &at_kiosk));
     CHECK(code_cipher_make(other.sign_secret, hub.sign_public, &at_other));
-    /* Slips that are printed already depend on this value. */
+    /* This value must never change, because slips that are already printed depend on it. */
     CHECK_INT(code_cipher_encrypt(&at_kiosk, 0, 12345678), 5825705);
     for (uint32_t value = 0; value < 100000000; value += 99999) {
         uint32_t code = code_cipher_encrypt(&at_kiosk, 0, value);

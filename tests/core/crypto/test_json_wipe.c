@@ -1,4 +1,5 @@
-/* Jansson leaves no text in the blocks that it frees. The linker sends `free` through this file. */
+/* Tests that Jansson leaves no text in the blocks that it frees. The linker redirects calls of
+ * `free` to a wrapper in this file. */
 #include <malloc.h>
 #include <string.h>
 

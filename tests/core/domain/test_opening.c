@@ -1,4 +1,5 @@
-/* A station's week: how it is typed and said, and the time limits that follow from it. */
+/* Tests a station's weekly opening hours: how they are parsed and put into words, and the due times
+ * of requests that follow from them. */
 #include "base/scope.h"
 #include "core/content/catalogue/week_json.h"
 #include "core/content/catalogue/working_time.h"
@@ -8,7 +9,8 @@
 #include "core/parse/spans.h"
 #include "support/check.h"
 
-/* `days` has the digits 1 to 7 for Monday to Sunday, and 8 for holidays. */
+/* Sets the hours of this kind to the time ranges `spans` on each of `days`, which has the digits 1
+ * to 7 for Monday to Sunday, and 8 for holidays. */
 static void set(struct opening_week *week, enum opening_kind kind, const char *days,
                 const char *spans)
 {
@@ -76,7 +78,8 @@ static void test_words(struct arena *arena)
               "Open daily around the clock. Self-service, with no regular staff");
 }
 
-/* 2026-11-23 is a Monday. Here Friday the 27th is a holiday, and Sunday the 29th is worked. */
+/* Returns the due time of a request filed at `filed`. In this calendar Monday is 2026-11-23, Friday
+ * the 27th is a holiday, and Sunday the 29th is a working day. */
 static const char *due(struct arena *arena, const struct opening_week *week, enum term_unit unit,
                        int n, const char *filed)
 {

@@ -89,7 +89,8 @@ void script_start_with(struct script *script, int kiosks)
     env->random(env->ctx, script->contacts, sizeof script->contacts);
 }
 
-/* The hub gives a care wish its ticket. */
+/* Reads the ticket number of the latest request into script->ticket. It is used for a wish noted
+ * during a care visit, whose number the hub assigns. */
 static void read_wish_ticket(struct script *script)
 {
     struct query *query = db_query(store_db(script->world.hub.store),
@@ -99,7 +100,9 @@ static void read_wish_ticket(struct script *script)
     query_end(query);
 }
 
-/* Naming a collector needs the booking's phone number, and a card replaces one of its number. */
+/* Returns the contact key (the hash of a person's phone number) for step `i`. An op that names who
+ * may collect a child needs the booking's key. All card ops use the same key, so that a new card
+ * replaces the earlier one. */
 static const unsigned char *choose_contact(struct script *script, size_t i, enum op_kind kind)
 {
     if (op_makes_ticket(kind)) {
@@ -145,7 +148,8 @@ struct verdict script_play(struct script *script, size_t i, const struct step *s
     put_json(script, step->members, &body);
     if (step->kind == OP_CONFIRM || step->kind == OP_RATE || step->kind == OP_REOPEN ||
         step->kind == OP_REBOOK || step->kind == OP_ENTRUST) {
-        buf_puts(&body, ",\"proof\":\"code\""); /* The visitor has typed her short code. */
+        /* The op says that the visitor has typed the slip's short code. */
+        buf_puts(&body, ",\"proof\":\"code\"");
     }
     buf_putc(&body, '}');
     if (is_signed) {

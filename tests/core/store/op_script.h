@@ -7,12 +7,14 @@
 
 enum { STEPS_MAX = 12, SCRIPT_BOX_SIZE = 200 };
 
-/* `members` is the op's body without its braces, with ' for ". In it, $2 is the id of step 2, $T is
- * the latest ticket, $#2 is the ticket of step 2, and $K is the kiosk. */
+/* One op of a script. `members` is the op's JSON body without its braces, with ' for ". In it, $2
+ * stands for the op id of step 2, $T for the latest ticket number, $#2 for the ticket number of
+ * step 2, and $K for the kiosk's id. */
 struct step {
     enum op_kind kind;
     const char *members;
-    int32_t erase_days; /* 0: the op has no envelope */
+    /* days until the op's personal data is erased; 0 if it has no envelope of personal data */
+    int32_t erase_days;
 };
 
 struct script {
@@ -23,21 +25,24 @@ struct script {
     uint32_t tickets_made;
     size_t booker; /* the step that made the latest ticket */
     struct op_id ids[STEPS_MAX];
-    unsigned char boxes[STEPS_MAX][SCRIPT_BOX_SIZE]; /* random bytes, as ciphertext is */
-    unsigned char contacts[STEPS_MAX][HASH_SIZE];    /* one for each step */
+    /* each step's stand-in for encrypted personal data: random bytes */
+    unsigned char boxes[STEPS_MAX][SCRIPT_BOX_SIZE];
+    unsigned char contacts[STEPS_MAX][HASH_SIZE]; /* a different contact key for each step */
 };
 
-/* The hub makes the rows of an import, so no kiosk has them. */
+/* Returns whether the step is a row of an import. The hub makes those ops, so no kiosk has them. */
 bool step_is_imported(const struct step *step);
 
 void script_start(struct script *script);
-/* Only the first of the kiosks makes ops. */
+/* Starts a script with this many kiosks. Only the first of them makes ops. */
 void script_start_with(struct script *script, int kiosks);
-/* Plays the step in the slot i, and returns the hub's verdict. */
+/* Makes the step's op as step number `i` of the script, and returns the hub's verdict. */
 struct verdict script_play(struct script *script, size_t i, const struct step *step);
-/* The same, and fails the test if the hub refuses it. The clock then moves on by a minute. */
+/* Works like script_play, but fails the test if the hub refuses the op. The clock then moves on by
+ * a minute. */
 void script_expect(struct script *script, size_t i, const struct step *step);
-/* Moves the clock, in strides that the hub believes, and lets the hub and the kiosk sync. */
+/* Moves the clock in steps small enough for the hub to trust them, and lets the hub and the kiosk
+ * sync. */
 void script_wait_until(struct script *script, instant at);
 
 #define A_BOOKING(seats) "'session':'small.2026-11-25','pool':'hub','seats':" #seats

@@ -14,7 +14,8 @@ struct block {
     size_t size;
 };
 
-/* By size. SQLite holds its own mutex while it calls the functions below. */
+/* The free lists, one for each size. SQLite holds its own mutex while it calls the functions
+ * below. */
 static struct block *unused[POOLED_MAX / GRAIN + 1];
 
 static int round_up(int size)
@@ -74,5 +75,6 @@ void sqlite_pool_install(void)
     sqlite3_mem_methods methods = {take,     give_back, resize,  size_of,
                                    round_up, begin,     nullptr, nullptr};
     CHECK_INT(sqlite3_config(SQLITE_CONFIG_MALLOC, &methods), SQLITE_OK);
-    CHECK_INT(sqlite3_config(SQLITE_CONFIG_MEMSTATUS, 1), SQLITE_OK); /* This brings the mutex. */
+    /* With memory statistics on, SQLite takes a mutex around the allocator. */
+    CHECK_INT(sqlite3_config(SQLITE_CONFIG_MEMSTATUS, 1), SQLITE_OK);
 }

@@ -1,6 +1,6 @@
-/* Lets SQLite use its small blocks again without going through the sanitizer's allocator, which
+/* Lets SQLite reuse its small blocks without going through the sanitizer's allocator, which
  * otherwise takes most of the time of a test that opens hundreds of databases. The sanitizer then
- * no longer sees a stale pointer into such a block, so other tests leave this alone. */
+ * misses stale pointers into such blocks, so other tests do not use this. */
 #ifndef CORE_STORE_SQLITE_POOL_H
 #define CORE_STORE_SQLITE_POOL_H
 

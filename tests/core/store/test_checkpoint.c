@@ -1,6 +1,6 @@
-/* Every checkpoint holds the write lock, and none waits for a reader. A VFS on top of the system's
- * watches the database file, and lets a writer commit at the moment when SQLite before 3.51.3
- * would lose that commit. */
+/* Tests that every WAL checkpoint holds the write lock, and that none waits for a reader. A VFS on
+ * top of the system's watches the database file, and lets a writer commit at the moment when SQLite
+ * before 3.51.3 would lose that commit. */
 #include <sys/stat.h>
 
 #include <sqlite3.h>
@@ -18,7 +18,7 @@ static struct {
     const sqlite3_io_methods *system_methods;
     sqlite3_file *lock_holder;
     int writes, unlocked_writes, sleeps;
-    struct db *waiting_writer; /* commits while the next checkpoint starts */
+    struct db *waiting_writer; /* a connection that commits while the next checkpoint starts */
 } watch;
 
 static int watch_lock(sqlite3_file *file, int first, int count, int flags)
@@ -46,7 +46,8 @@ static void let_writer_commit(void)
     }
 }
 
-/* A checkpoint calls this after it has read the log's header. */
+/* The xUnfetch hook. A checkpoint calls it after reading the write-ahead log's header, which is
+ * when the waiting writer is let commit. */
 static int watch_unfetch(sqlite3_file *file, sqlite3_int64 offset, void *page)
 {
     let_writer_commit();
@@ -126,7 +127,8 @@ static void test_commit_while_the_log_is_emptied(const char *path, bool has_chec
     watch_reset();
     write_pages(writer, 50);
     begin_reading(reader);
-    CHECK(!db_empty_log(keeper)); /* The file has the whole log now, but the log stays. */
+    /* The database file now has the whole log's content, but the log cannot be truncated. */
+    CHECK(!db_empty_log(keeper));
     db_script(reader, "COMMIT");
 
     db_script(writer, "BEGIN IMMEDIATE");
@@ -159,7 +161,9 @@ static void test_checkpoint_after_a_commit(const char *path, bool has_checksums)
     CHECK_INT(watch.writes, 0);
     begin_reading(reader);
     write_pages(keeper, 200);
-    CHECK(watch.writes >= 800 && watch.writes < 1000); /* as far as the reader allows */
+    /* the checkpoint copies only the pages that were written before the reader's transaction
+     * began */
+    CHECK(watch.writes >= 800 && watch.writes < 1000);
     db_script(reader, "COMMIT");
     write_pages(keeper, 1);
     CHECK(watch.writes > 1100);
@@ -197,7 +201,8 @@ static void test_sos_beside_a_long_reader_and_an_erasure(void)
     instant next_at = 0;
     erasure_empty_log(world.hub.store, &next_at);
     CHECK_INT(next_at, 0);
-    CHECK(log_size(path) <= 5 * INT64_C(4096)); /* only the note that it was emptied */
+    /* the log holds only the record that it was emptied */
+    CHECK(log_size(path) <= 5 * INT64_C(4096));
     db_close(reader);
     world_stop(&world);
 }

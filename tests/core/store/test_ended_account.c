@@ -1,5 +1,5 @@
-/* When a staff account has ended, the hub and the kiosk must be as if it had never existed, apart
- * from the records of who did what (twins.h). */
+/* After a staff account has ended, the hub and the kiosk must be as if it had never existed, apart
+ * from the records of who did what. The test compares two simulated worlds (twins.h). */
 #include <stdlib.h>
 
 #include "base/scope.h"
@@ -19,24 +19,29 @@ enum slot { TAKEN = 4, WORKED, WAITING, OF_WU };
     "'channel':'c','station':'demo','service':'aliyun','text':{'t':'SMS_1','staff_alarm':'SMS_2'}"
 
 static const struct likeness likeness = {
-    /* The account stays, so that its past work has a name. So do the histories of that work. */
+    /* The allowed differences. The ended account's row stays, so that its past work has a name, and
+     * so do the histories of that work. */
     "+member +member_key +ticket_event +care_event"
-    /* A kiosk gets a request's first due time with the hub's first news of it. */
+    /* A kiosk gets a request's first due time only with the hub's first update of that request. */
     " +request_promise"
-    /* Her care files become nobody's, while the twin's stay with the manager. */
+    /* The ended account's care files are left without a responsible worker (steward), while in the
+     * world without that account they stay with the manager. */
     " care_file.steward"
-    /* The public board says when she first answered. */
+    /* The public board still shows when the staff member whose account has ended first replied to a
+     * request. */
     " concern.answered_at board:demo/concerns"
-    /* Staff are called to her requests anew, from the time at which they were freed. */
+    /* Escalation of the ended account's requests starts again from the time at which they became
+     * unassigned. */
     " ladder.began_at ladder.round ladder.next_at ladder.written_at",
-    /* Nothing is left with which the badge and the PIN would give her keys. */
+    /* No secret is left with which the ended member's badge and PIN could unlock the keys. */
     "SELECT id FROM member WHERE is_active = 1 OR secret <> zeroblob(length(secret));"
     "SELECT person FROM care_file WHERE steward NOT IN('', 'head');"
     "SELECT body ->> '$.voice[0].state' FROM board WHERE key = 'demo/concerns';"
     "SELECT member FROM member_key WHERE is_ended = 0;"
     "SELECT op FROM envelope WHERE box IS NOT NULL"};
 
-/* Two care files, of which one is to be closed, and four requests. */
+/* The ops that both simulated worlds begin with: two care files, of which one is closed later, and
+ * four requests. */
 static const struct step scene[] = {
     {OP_RESIDENT, A_RESIDENT, 30},
     {OP_CARE_OPEN, "'person':'$0'", 0},
@@ -50,7 +55,8 @@ static const struct step scene[] = {
 enum { SPARE = sizeof scene / sizeof scene[0] };
 static_assert(SPARE + 4 <= STEPS_MAX, "the steps after the scene have slots too");
 
-/* She has a phone number and a linked phone, and takes the request. */
+/* Creates a staff member who has a phone number and a linked phone, and lets that member take the
+ * request that step `request` filed. */
 static void equip(struct script *script, const char *id, enum slot request, struct clerk *clerk)
 {
     struct world *world = &script->world;
@@ -66,7 +72,8 @@ static void equip(struct script *script, const char *id, enum slot request, stru
     CHECK_INT(work(world, clerk, OP_TAKE, script->tickets[request], "").code, VERDICT_ACCEPTED);
 }
 
-/* The colleague "wu" is in both worlds and must keep all that she has. "li" is in the real one. */
+/* Sets up the two simulated worlds that are compared. The staff member "wu" is in both and must
+ * lose nothing. "li", whose account will be ended, is only in `twins->real`. */
 static void begin(struct twins *twins, struct clerk *li)
 {
     struct script *both[] = {&twins->real, &twins->twin}, *real = &twins->real;
@@ -111,7 +118,8 @@ static bool can_read(struct world *world, const struct clerk *clerk, const char 
     return text != nullptr && strstr(text, ticket) != nullptr;
 }
 
-/* The comparison that follows shows that none of these has changed anything. */
+/* Checks that ops which name the staff member whose account has ended are refused. The later
+ * comparison of the two simulated worlds shows that they changed nothing. */
 static void expect_refusals(struct twins *twins, const struct clerk *li)
 {
     static const struct step steps[] = {
@@ -124,7 +132,7 @@ static void expect_refusals(struct twins *twins, const struct clerk *li)
     for (size_t i = 0; i < sizeof steps / sizeof steps[0]; i++) {
         CHECK_STR(verdict_code_word(script_play(real, SPARE, &steps[i]).code), "refused");
     }
-    /* Somebody has kept her keys. */
+    /* Even a retained copy of the ended member's keys allows nothing. */
     CHECK_INT(work(&real->world, li, OP_TAKE, real->tickets[WAITING], "").code, VERDICT_REFUSED);
     CHECK(!can_read(&real->world, li, real->tickets[WAITING]));
     CHECK(!can_sign_in(&real->world, li));
@@ -150,7 +158,8 @@ static void test_nothing_is_left(void)
     twins_stop(&twins);
 }
 
-/* A kiosk without a network has not heard of the end, and lets her take a request. */
+/* An offline kiosk has not heard that a staff account has ended, and lets that member take a
+ * request. That op must leave no trace once it reaches the hub. */
 static void test_a_late_op_leaves_nothing(bool is_made_before_end)
 {
     struct twins twins;

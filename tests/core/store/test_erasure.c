@@ -1,5 +1,6 @@
-/* Every kind of personal data is kept until the second at which it is due. After that its bytes
- * are in no file of the hub or the kiosk, nor in the journal or a later backup. */
+/* Tests that every kind of personal data is kept until the second at which its erasure is due.
+ * After that its bytes must be in no file of the hub or the kiosk, nor in the journal or a later
+ * backup. */
 #include <dirent.h>
 #include <limits.h>
 
@@ -141,8 +142,8 @@ static const struct erasure {
       {OP_REFUSE, THE_TICKET, 0}}},
 };
 
-/* These end long after they began, when a kiosk has deleted other ops of that age. It keeps those
- * of open tickets, so the hub must still tell it to erase them. */
+/* These tickets end long after they began, when a kiosk has deleted other ops of that age. It keeps
+ * the ops of open tickets, so the hub must still tell it to erase their data. */
 constexpr int LONG_DAYS = 70;
 static const struct erasure late_erasures[] = {
     {"request that was open for long",
@@ -166,7 +167,8 @@ static bool contains(const char *data, size_t len, const void *mark, size_t mark
     return false;
 }
 
-/* Lists the files that hold these 16 bytes, as they are or in hexadecimal. */
+/* Lists in `found` the files of the folder that contain the 16 bytes `mark`, as they are or in
+ * hexadecimal. */
 static void find_copies(const char *folder, const unsigned char *mark, struct buf *found)
 {
     constexpr int FILE_MAX = 64 << 20;
@@ -207,7 +209,8 @@ static void expect_kept(struct script *script, const struct erasure *erasure, bo
     }
 }
 
-/* The kiosk seals a request once more for its own staff. `mark` receives the end of that copy. */
+/* Makes the kiosk's extra copy of a request, which it encrypts for its own staff. `mark` receives
+ * the last bytes of that copy. */
 static void keep_desk_copy(struct script *script, size_t i, unsigned char mark[MARK])
 {
     static const char personal[] = "{\"name\":\"Wang\"}";
@@ -225,7 +228,8 @@ static void keep_desk_copy(struct script *script, size_t i, unsigned char mark[M
     CHECK(len >= MARK && found.len > 0);
 }
 
-/* The last step is made `pause_days` after the others. */
+/* Plays one erasure case, and checks that its personal data is gone when it is due. The case's last
+ * op is made `pause_days` after the others. */
 static void test_erasure(const struct erasure *erasure, int pause_days)
 {
     struct script script;
@@ -252,7 +256,8 @@ static void test_erasure(const struct erasure *erasure, int pause_days)
             keep_desk_copy(&script, i, desk_copy);
         }
     }
-    CHECK(world_holds(world)); /* a rebuild must not change when anything is due */
+    /* rebuilding the tables from the op log must not change any erasure time */
+    CHECK(world_holds(world));
     if (erasure->due > world->clock.wall) {
         script_wait_until(&script, erasure->due - 1);
         expect_kept(&script, erasure, true);
@@ -263,7 +268,8 @@ static void test_erasure(const struct erasure *erasure, int pause_days)
     world_copy(world, "hub");
     script_wait_until(&script, world->clock.wall + ERASURE_LOG_DELAY_S);
     erasure_empty_log(world->kiosks[0].store, &next_at); /* as the kiosk's worker does */
-    if (erasure->steps[0].kind != OP_PRESENT) { /* a check-in has only a contact key to hide */
+    /* a rider's check-in has no personal data other than its contact key */
+    if (erasure->steps[0].kind != OP_PRESENT) {
         find_copies(world->folder, script.boxes[erasure->watched], &found);
     }
     if (erasure->steps[1].kind != OP_CARD) { /* a new card keeps the phone number */

@@ -1,5 +1,5 @@
-/* The first and the last second of every period: of quotas at a real hub, and of days, weeks,
- * months, quarters and years against the C library's calendar. */
+/* Tests the first and the last second of every period: of hand-out quotas at a real hub, and of
+ * days, weeks, months, quarters and years against the C library's calendar. */
 #include <time.h>
 
 #include "features/lending/rules_supply.h"
@@ -21,7 +21,9 @@ static enum reason take(struct script *script, const char *supply, size_t person
     return script_play(script, person, &(struct step){OP_HAND_OUT, members, 1}).reason;
 }
 
-/* The quota is one for each person. `outside` is the answer just before and after the period. */
+/* Tests the boundaries of a quota period that runs from `first` until `next`, with one hand-out
+ * allowed for each person. `outside` is the expected reason in the verdict just before and after
+ * the period. */
 static void test_quota(const char *supply, instant first, instant next, enum reason outside)
 {
     enum { EARLY, FIRST, LAST };

@@ -139,7 +139,8 @@ static enum verdict_code book(struct scene *scene, int phone, char *ticket)
     return link_book(&scene->world.kiosks[0], large, 1, "demo-1", phone, ticket).code;
 }
 
-/* The kiosk begins without checksums and without a spare, as one of an earlier release does. */
+/* The kiosk begins without checksums and without a spare copy of its database, like one of an
+ * earlier release. */
 static void scene_make(struct scene *scene)
 {
     struct world *world = &scene->world;
@@ -180,8 +181,8 @@ static void reset_to_earlier_release(struct scene *scene)
     CHECK_INT(unlink(path_in(scene->world.folder, "k0.db.spare").text), 0);
 }
 
-/* Lets the running kiosk sync, checks everything, and stops it. Returns how many tickets staff are
- * told of. */
+/* Lets the running kiosk sync, checks that its data agrees with the hub's, and stops it. Returns
+ * how many of its bookings were lost; each of them must be reported to staff. */
 static int sync_and_check(struct scene *scene, bool was_repaired)
 {
     struct world *world = &scene->world;
@@ -267,7 +268,8 @@ static void test_both_copies_damaged(struct scene *scene)
     CHECK_INT(recover(scene), 1);
 }
 
-/* The integrity check passes here, because only a digit in an op's body has changed. */
+/* Tests the repair of a database from an earlier release. SQLite's integrity check passes here,
+ * because only a digit in an op's body has changed. */
 static void test_earlier_release(struct scene *scene)
 {
     char body[64];
@@ -305,7 +307,9 @@ static void test_offline(struct scene *scene)
     CHECK(size_of(scene, "k0.db.damaged-1") < 0 && size_of(scene, "k0.db.damaged-2") < 0);
 }
 
-/* The hub's first answer brings the kiosk's places, before the hub has heard of all bookings. */
+/* A kiosk whose database was repaired must not confirm new bookings before it has sent all its
+ * earlier ones. The hub's first sync response lends it places before the hub knows of all those
+ * bookings. */
 static void test_no_promise_before_all_is_sent(struct scene *scene)
 {
     struct world *world = &scene->world;
@@ -324,7 +328,8 @@ static void test_no_promise_before_all_is_sent(struct scene *scene)
     link_hub_stop(&world->hub);
 }
 
-/* A copy of the folder of a running kiosk is what a power cut leaves. */
+/* Tests a damaged write-ahead log after a power cut, which is simulated by copying the folder of a
+ * running kiosk. */
 static void test_damaged_log(struct scene *scene, off_t at)
 {
     char ticket[TICKET_SIZE], cut[FOLDER_SIZE];
@@ -364,7 +369,7 @@ static void test_met_while_running(struct scene *scene, const char *file)
     stop_kiosk(scene);
 }
 
-/* These are the files that a power cut leaves in each step that repair.h lists. */
+/* Tests recovery from the files that a power cut leaves in each step that repair.h lists. */
 static void test_power_cut(struct scene *scene)
 {
     static const char *const names[][2] = {{"k0.db", "k0.db.building"},
@@ -391,7 +396,7 @@ static void test_power_cut(struct scene *scene)
     }
 }
 
-/* SQLite's integrity check sees none of these changes. */
+/* Damages rows of the hub's database in ways that SQLite's integrity check does not see. */
 static void test_hub_rows(struct scene *scene)
 {
     static const struct {
@@ -416,7 +421,8 @@ static void test_hub_rows(struct scene *scene)
     }
 }
 
-/* A version with a later format has made a booking, and an op that this one does not know. */
+/* Tests a downgrade of the kiosk, after a version with a later database format has made a booking
+ * and an op that this version does not know. */
 static void test_rollback(struct scene *scene, bool has_spare)
 {
     struct world *world = &scene->world;

@@ -1,5 +1,5 @@
-/* A connection that reuses results reads the same as one that does not, whatever is committed
- * meanwhile and however many rows each caller takes. */
+/* Tests that a database connection which caches query results reads the same as one that does not,
+ * whatever is committed meanwhile and however many rows each caller fetches. */
 #include "base/hash.h"
 #include "lib/sqlite/db.h"
 #include "support/check.h"
@@ -72,7 +72,8 @@ static void test_the_rows_are_the_same(struct db *writer, struct db *reusing, st
         db_run(reusing, "BEGIN", "");
         db_reuse_results(reusing);
         db_run(plain, "BEGIN", "");
-        (void)db_data_version(plain); /* Its snapshot begins at the same commit. */
+        /* This read makes the plain connection's snapshot begin at the same commit. */
+        (void)db_data_version(plain);
         compare_query(reusing, plain, &state);
         if (draw(&state, 20) == 0) {
             commit_change(writer, &state);

@@ -1,4 +1,5 @@
-/* After the hub's clock was ten years ahead, no kind of timer waits for those years. */
+/* Tests that after the hub's clock was wrongly ten years ahead, no kind of timer goes on waiting
+ * for that date. */
 #include "base/str.h"
 #include "core/store/internal.h"
 #include "features/residents/quick_copy.h"
@@ -18,7 +19,8 @@ static instant find_timer(struct store *hub, const char *kind, const char *key)
     return db_int(hub->db, 0, "SELECT at FROM due WHERE kind = ?1 AND key = ?2", "ss", kind, key);
 }
 
-/* Most timers accept the key of a record that does not exist. */
+/* Returns a key that is valid for this kind of timer. Most accept the key of a record that does not
+ * exist. */
 static const char *choose_key(const char *kind)
 {
     if (str_equal(kind, "miss")) {
@@ -37,7 +39,8 @@ static void test_kind(struct world *world, const struct due_kind *kind)
 {
     struct store *hub = world->hub.store;
     const char *key = choose_key(kind->kind);
-    /* These two run at a date that staff chose or that a neighbour was told. */
+    /* Timers of these two kinds keep their time, because it is a publication date that staff chose,
+     * or a posting's date that a neighbour was told. */
     bool is_date = str_equal(kind->kind, "publication") || str_equal(kind->kind, "posting");
     set_clock(world, WRONG_NOW);
     due_set(hub, kind->kind, key, WRONG_NOW + HOUR_S);

@@ -1,5 +1,6 @@
-/* Every op that takes another back must leave the hub and the kiosk as if that other one had never
- * been made, apart from the records that its case names (twins.h). */
+/* Tests that every op which undoes a mistaken op leaves the hub and the kiosk as if the mistake had
+ * never been made, apart from the records that its test case names. It compares a simulated world
+ * that has both ops with a twin world that has neither (twins.h). */
 #include "base/scope.h"
 #include "base/str.h"
 #include "core/content/load/content.h"
@@ -10,11 +11,12 @@
 #include "sqlite_pool.h"
 #include "twins.h"
 
-/* The twin makes neither the mistake nor its undoing. */
+/* The role of an op in a test case. Two simulated worlds are compared: PART_BOTH is played in both,
+ * and the mistake and its undoing only in the first. */
 enum part { PART_END, PART_BOTH, PART_MISTAKE, PART_UNDO, PART_WAIT };
 struct scene_step {
     enum part part;
-    struct step step; /* A wait has its hours in `erase_days`. */
+    struct step step; /* For PART_WAIT, `erase_days` holds the hours to wait. */
 };
 /* clang-format off */
 #define BOTH(kind, members, erase_days) {PART_BOTH, {OP_##kind, members, erase_days}}
@@ -31,7 +33,8 @@ struct scene_step {
 #define REOPENED "+ticket_event +reopened_completion request.state request.due_at"
 #define WAITING_AGAIN                                                                              \
     "SELECT ticket FROM request WHERE state IN('filed', 'taken') AND due_at > filed_at"
-/* The names of the stations are sent to kiosks with the first edit. */
+/* The differences allowed after a content edit is undone. They include the list of station names,
+ * which the hub sends to kiosks with the first edit. */
 #define EDITED "+publication +content_version setting:revision board:demo/stations"
 #define LOANS                                                                                      \
     "SELECT ticket FROM loan WHERE returned_at IS NULL; SELECT total(delta) FROM thing_act;"
@@ -43,10 +46,12 @@ struct scene_step {
 #define A_WEEK "'person':'$0','care':'week'"
 #define CARE_FILE BOTH(RESIDENT, A_RESIDENT, 30), BOTH(CARE_OPEN, "'person':'$0'", 0)
 #define A_SENSOR(code) "'station':'demo','source':'s','code':'" code "','type':'door','person':'$0'"
-/* The resident is visited weekly, and is sought after six hours without a sign of life. */
+/* The ops that set up a resident who is visited weekly, and whose sensor raises an alert after six
+ * hours without a sign of life. */
 #define WATCHED CARE_FILE, BOTH(CARE_BEGIN, A_WEEK, 0), BOTH(SENSOR_ATTACH, A_SENSOR("d"), 0)
 #define ENTRY_OF(step) "'person':'$0','op':'$" #step "','restores':1"
-/* A mistaken note may be about another resident, so it is erased at once. */
+/* Lists the ops whose personal data is not erased. An undone visit note may have been about another
+ * resident, so its data must be erased at once. */
 #define SEALED "SELECT op FROM envelope WHERE box IS NOT NULL"
 #define ENTRIES "SELECT id FROM care_entry WHERE undone = ''; SELECT * FROM report_presence;" SEALED
 #define A_STATE(state) "'person':'$0','state':'" state "'"
@@ -72,8 +77,8 @@ static const struct undo {
     struct likeness likeness;
     struct scene_step steps[STEPS_MAX];
 } undos[] = {
-    /* Bookings. Whoever had to wait because of the mistake gets the place, and staff are asked
-     * to tell them. */
+    /* Bookings. A visitor who had to wait because of the mistake gets the place, and staff are
+     * asked to tell that visitor. */
     {{TICKET_RECORDS "+booking +staff_item", PLACES},
      {BOTH(BOOK, A_BOOKING(1), 3), MISTAKE(BOOK, A_BOOKING(1), 3), BOTH(BOOK, A_BOOKING(1), 3),
       UNDO(CANCEL, TICKET(1), 0)}},
@@ -93,7 +98,8 @@ static const struct undo {
     {{"", ""},
      {BOTH(BOOK, A_BOOKING(1), 3), MISTAKE(ENTRUST, A_NAME("adult"), 3),
       UNDO(ENTRUST, A_NAME("nobody"), 3)}},
-    /* The booking counts as missed again, whether that time is to come or has passed. */
+    /* After a check-in is undone, the booking can be marked as missed again, whether its deadline
+     * is still to come or has passed. */
     {{"+correction", ""},
      {BOTH(BOOK, TODAY, 3), BOTH(BOOK, TODAY, 3), MISTAKE(CHECK_IN, TICKET(0), 0),
       BOTH(CHECK_IN, TICKET(1), 0), UNDO(CHECK_IN_UNDO, TICKET(0), 0)}},
@@ -116,7 +122,7 @@ static const struct undo {
     {{"+response_word", "SELECT word FROM response_word WHERE word <> ''"},
      {MISTAKE(RESPOND, A_RESPONSE("storm"), 0), UNDO(RESPOND, A_RESPONSE(""), 0)}},
 
-    /* Things and riders. */
+    /* Loans, hand-outs and riders. */
     {{"", ""},
      {BOTH(COUNT, A_COUNT("chair"), 0), BOTH(LEND, A_CHAIR, 3),
       MISTAKE(LOAN_EXTEND, "'ticket':'$#1'", 0), UNDO(LOAN_UNDO, "'op':'$2'", 0)}},
@@ -131,7 +137,8 @@ static const struct undo {
      {BOTH(HAND_OUT, A_HAND_OUT, 9), MISTAKE(HAND_OUT, A_HAND_OUT, 9),
       BOTH(HAND_OUT, "'item':'daily','group':'daily','n':1", 9),
       UNDO(HAND_OUT_UNDO, "'op':'$1'", 0)}},
-    /* A count since the mistake has already put the stock right. */
+    /* Stock was counted after the mistaken hand-out, so undoing the hand-out must not change the
+     * stock again. */
     {{"+correction +thing_act", LOANS},
      {MISTAKE(HAND_OUT, A_HAND_OUT, 9), BOTH(COUNT, A_COUNT("weekly"), 0),
       UNDO(HAND_OUT_UNDO, "'op':'$0'", 0)}},
@@ -139,8 +146,8 @@ static const struct undo {
      {BOTH(PRESENT, "'what':'rider'", 1), MISTAKE(PRESENT, "'what':'rider'", 1),
       BOTH(PRESENT, "'what':'rider'", 1), UNDO(PRESENT_UNDO, "'op':'$1'", 0)}},
 
-    /* Residents and their care. Staff have said that the resident is here, which is a sign of life.
-     */
+    /* Residents and their care. In the first case `state_at` may differ, because the undoing marks
+     * the resident as living here, which counts as a sign of life. */
     {{"resident.state_at", ""},
      {CARE_FILE, BOTH(CARE_ASSESS, "'person':'$0','carried':true", 10), BOTH(CARE_BEGIN, A_WEEK, 0),
       MISTAKE(RESIDENT_STATE, A_STATE("died"), 0), UNDO(RESIDENT_STATE, A_STATE("here"), 0)}},
@@ -153,7 +160,8 @@ static const struct undo {
       UNDO(CARE_STOP, A_WEEK, 0)}},
     {{"+sensor_device +sensor_home", "SELECT id FROM sensor_device WHERE detached_at = 0"},
      {CARE_FILE, MISTAKE(SENSOR_ATTACH, A_SENSOR("d"), 0), UNDO(SENSOR_DETACH, "'op':'$2'", 0)}},
-    /* The visit is due again, and the entry is no sign of life, before the alert or during it. */
+    /* After a mistaken record of a care visit is undone, the visit is due again and the record no
+     * longer counts as a sign of life, both before an alert and during one. */
     {{"+care_event", ENTRIES},
      {WATCHED, WAIT(4), BOTH(CARE_ENTER, A_VISIT("hospital"), 10),
       MISTAKE(CARE_UNDO, ENTRY_OF(5) ",'keeps':1", 0), UNDO(CARE_RESTORE, ENTRY_OF(5), 0)}},
@@ -164,12 +172,14 @@ static const struct undo {
     {{"+care_entry", ENTRIES},
      {WATCHED, WAIT(8), MISTAKE(CARE_ENTER, A_VISIT("hospital"), 10),
       UNDO(CARE_UNDO, ENTRY_OF(5), 0)}},
-    /* Nobody has knocked after all, so the alert is no longer one of an unanswered door. */
+    /* Once the record of a knock that nobody answered is undone, the care alert no longer counts as
+     * one about an unanswered door. */
     {{"+care_entry ladder",
       ENTRIES "; SELECT topic, state FROM ladder; SELECT knocked_at FROM care_alert"},
      {WATCHED, BOTH(CHANNEL_ADD, A_CHANNEL("c"), 1), WAIT(8),
       MISTAKE(CARE_ENTER, A_VISIT("no_answer"), 10), UNDO(CARE_UNDO, ENTRY_OF(6), 0)}},
-    /* The register says again what an earlier entry or a colleague had told it. */
+    /* After a visit record is undone, the resident's state in the register returns to the one that
+     * an earlier visit record or a colleague had set. */
     {{"+care_entry", ENTRIES},
      {WATCHED, BOTH(CARE_ASSESS, "'person':'$0','carried':true", 10),
       BOTH(CARE_ENTER, A_VISIT("hospital"), 10), MISTAKE(CARE_ENTER, A_VISIT("moved"), 10),
@@ -181,16 +191,19 @@ static const struct undo {
     {{"+care_entry", ENTRIES},
      {WATCHED, BOTH(RESIDENT_STATE, A_STATE("in_hospital"), 0),
       MISTAKE(CARE_ENTER, A_VISIT("hospital"), 10), UNDO(CARE_UNDO, ENTRY_OF(5), 0)}},
-    /* The mistake had hidden what was entered later about the day before. */
+    /* A record about yesterday's visit was entered after the mistaken record about today's, which
+     * outranked it. It must count once the mistake is undone. */
     {{"+care_entry", ENTRIES},
      {WATCHED, MISTAKE(CARE_ENTER, A_VISIT("seen"), 10),
       BOTH(CARE_ENTER, "'person':'$0','way':'visit','day':20780,'result':'hospital'", 10),
       UNDO(CARE_UNDO, ENTRY_OF(4), 0)}},
-    /* Older kiosks do not send `restores`, and the register then counts from the undoing. */
+    /* Older kiosks do not send `restores` with an undo, so the resident's restored state in the
+     * register is then dated from the undoing. */
     {{"+care_entry resident.state_at", ENTRIES},
      {CARE_FILE, BOTH(CARE_ENTER, A_VISIT("hospital"), 10),
       MISTAKE(CARE_ENTER, A_VISIT("moved"), 10), UNDO(CARE_UNDO, "'person':'$0','op':'$3'", 0)}},
-    /* An entry that was made after the mistake stays. */
+    /* A state or visit record that was entered after the mistake stays when the mistake is
+     * undone. */
     {{"+care_entry", ENTRIES},
      {WATCHED, MISTAKE(CARE_ENTER, A_VISIT("hospital"), 10),
       BOTH(RESIDENT_STATE, A_STATE("in_hospital"), 0), UNDO(CARE_UNDO, ENTRY_OF(4), 0)}},
@@ -208,7 +221,7 @@ static const struct undo {
       MISTAKE(BUILDING, A_RESIDENT ",'floors':9,'import':'$2'", 0),
       UNDO(IMPORT_UNDO, "'station':'demo','undo':'$2'", 0)}},
 
-    /* Walls and matching. */
+    /* Public boards, and matching needs with offers. */
     {{"+posting", "SELECT id FROM posting WHERE ended_at = 0"},
      {BOTH(POST, "'wall':'w','zh':'书桌'", 0), MISTAKE(POST, "'wall':'w','zh':'台灯'", 0),
       UNDO(POSTING_REMOVE, "'posting':'$1','zh':'不要了'", 0)}},
@@ -216,12 +229,14 @@ static const struct undo {
      {BOTH(POST, "'wall':'w','zh':'台灯'", 0),
       MISTAKE(POSTING_STEP, "'posting':'$0','step':'b'", 0),
       UNDO(POSTING_STEP, "'posting':'$0','step':'b','undo':1", 0)}},
-    /* The wish is free to be claimed again. */
+    /* After a neighbour's claim is undone or withdrawn, the wish on the public board can be claimed
+     * again. */
     {{TICKET_RECORDS "+request +request_promise +posting_answer", OPEN_REQUESTS},
      {WISHED, MISTAKE(FILE, A_CLAIM, 3), UNDO(POSTING_STEP, A_STEP("b") ",'undo':1", 0)}},
     {{TICKET_RECORDS "+request +request_promise +posting_answer", OPEN_REQUESTS},
      {WISHED, MISTAKE(FILE, A_CLAIM, 3), UNDO(WITHDRAW, TICKET(3), 0)}},
-    /* The last step had settled both the wish and its claim, which are as before. */
+    /* The undone posting step had closed both the wish's request and the neighbour's claim to
+     * fulfil it, and both must be open again. */
     {{"ticket_event", OPEN_REQUESTS},
      {WISHED, BOTH(FILE, A_CLAIM, 3), BOTH(TAKE, THE_TICKET, 0),
       MISTAKE(POSTING_STEP, A_STEP("c"), 0), UNDO(POSTING_STEP, A_STEP("c") ",'undo':1", 0)}},
@@ -285,8 +300,9 @@ static const struct undo {
       UNDO(MAP_PIN, A_PIN(1), 0)}},
 };
 
-/* A new op kind must get a case above, or be added to one of these two lists. The first has
- * the ops that the hub makes by itself to carry out one of those cases. */
+/* A new op kind must get a case above, or be added to one of these two lists. The first list has
+ * the ops that the hub makes by itself during one of those cases, and the second has the ops that
+ * undo nothing. */
 static const char undo_made_by_case[] = "import_revert";
 static const char undo_nothing[] =
     "book check_in miss file confirm rate take work done refuse transfer call call_answer "
@@ -317,7 +333,8 @@ static const char undo_nothing[] =
     "warning_dismiss warning_restore clock_confirm redate "
     "import_end read reprint";
 
-/* The hub accepts an edit only of content that passes the checks of `yizhanctl load`. */
+/* Loads complete content, because the hub accepts an edit only if the content passes the checks of
+ * `yizhanctl load`. */
 static void load_complete_content(struct world *world)
 {
     SCOPED_ARENA arena = {};
@@ -359,7 +376,7 @@ static void test_undo(const struct undo *undo, int kiosks)
     twins_stop(&twins);
 }
 
-/* With the word of an op as its argument, the program runs only the cases of that op. */
+/* Given an op's name as its argument, the program runs only the cases of that op. */
 int main(int argc, char **argv)
 {
     bool has_case[OP_KIND_COUNT] = {false};
@@ -370,7 +387,8 @@ int main(int argc, char **argv)
             last++;
         }
         if (argc < 2 || twins_has_word(argv[1], op_kind_word(last->step.kind))) {
-            /* A second kiosk costs time, so it checks the records of only an op's first case. */
+            /* A second kiosk makes the test slower, so only the first case of each undoing op is
+             * run with two kiosks. */
             bool has_records = undos[i].likeness.sql[0] != '\0';
             test_undo(&undos[i], has_records && !has_case[last->step.kind] ? 2 : 1);
         }

@@ -16,27 +16,32 @@ constexpr int SEED_STEP = 1000003;
 constexpr int LINES_MAX = 2000;
 
 static const char always_allowed[] =
-    /* The log, its places, and the records of who has made how many ops. */
+    /* The op log, references to positions in it, and the counts of each account's ops. */
     "op audit account_use counted_change ticket_event.turn care_entry.turn care_event.turn"
-    /* The means of replication, whose result is compared at the kiosk. */
+    /* The tables that carry out replication to kiosks. They need no comparing, because the kiosks'
+     * own tables are compared. */
     " feed meta run holder_terms former_terms telling vault_row vault_key vault_reader"
     " kiosk.incarnation kiosk.last_seq kiosk.chain kiosk.last_contact"
     /* A rota that was in force for a while stays on record. */
     " rota_version"
-    /* Timed jobs are compared by what they do. */
+    /* The table of timed jobs may differ, because the jobs are compared by their effects. */
     " due"
-    /* test_erasure.c follows every envelope. Those of other ops must stay as they were. */
+    /* Extra envelopes are allowed, because test_erasure.c checks their erasure. Those of other ops
+     * must stay as they were. */
     " +envelope +typed_text"
-    /* The counters of a pool only rise, so its balance is compared. */
+    /* The counters of a pool of bookable places only ever rise, so its balance is compared
+     * instead. */
     " pool.granted pool.returned pool.drawn";
-/* The balances of the pools, and the envelopes that have no day of erasure. */
+/* Queries that every comparison includes: the places left in each pool, and the envelopes of
+ * personal data that have no erasure time. */
 #define ALWAYS_COMPARED                                                                            \
     "SELECT session, owner, granted - returned - drawn AS places FROM pool;"                       \
     "SELECT op FROM envelope WHERE box IS NOT NULL AND erase_at IS NULL AND contact IS NOT NULL;"
 
 static const char *const node_names[1 + WORLD_KIOSKS_MAX] = {"hub", "k0", "k1", "k2"};
 
-/* These columns hold an op's number in the log, for which the op's id is compared. */
+/* These columns hold an op's position in the log, which differs between the worlds, so the op's id
+ * is compared instead. */
 static const char op_columns[] = "op own_op sealed counted_op envelope_op lead";
 
 bool twins_has_word(const char *words, const char *word)
@@ -68,7 +73,8 @@ static struct twins_node open_node(const struct script *script, struct store *st
     if (str_equal(name, "hub")) {
         CHECK_INT(sqlite3_open_v2(path, &node.reader, SQLITE_OPEN_READONLY, nullptr), SQLITE_OK);
     } else {
-        node.reader = db_handle(store_db(store)); /* Only this one has opened the sealed rows. */
+        /* Use the kiosk's own connection, because only it has decrypted the encrypted rows. */
+        node.reader = db_handle(store_db(store));
     }
     sqlite3_prepare_v2(node.reader,
                        "SELECT group_concat(format('SELECT %Q WHERE EXISTS (SELECT 1 FROM %s)',"
@@ -110,7 +116,9 @@ void twins_stop(struct twins *twins)
     }
     CHECK(world_agrees(&twins->real.world, 0));
     world_stop(&twins->real.world);
-    link_hub_stop(&twins->twin.world.hub); /* It needs no rebuild. */
+    /* Stopping the twin world's hub first makes world_stop skip its check of rebuilding the tables
+     * from the op log, which the twin does not need. */
+    link_hub_stop(&twins->twin.world.hub);
     world_stop(&twins->twin.world);
 }
 
@@ -156,7 +164,7 @@ struct state {
     struct twins_node node;
     struct arena *arena;
     const char *allowed;
-    const char *lines[LINES_MAX]; /* Each begins with its table and a space. */
+    const char *lines[LINES_MAX]; /* Each line begins with its table's name and a space. */
     size_t len;
 };
 
@@ -228,7 +236,8 @@ static void add_rows(struct state *state, const char *table, const char *sql)
     }
 }
 
-/* No table has these, because they are worked out whenever somebody asks. */
+/* Adds to the compared state which visits and calls are due for each care file. No table stores
+ * that, because it is computed on demand. */
 static void add_care_standings(struct state *state, instant now)
 {
     struct care_file file;
@@ -273,7 +282,8 @@ static void read_state(struct state *state, const char *sql, instant now)
 
 /* ---- comparing ---- */
 
-/* Appends the lines that only one of the two nodes has. */
+/* Appends to `out` the rows that differ between the two worlds' copies of one hub or kiosk
+ * database. */
 static void put_differences(const struct twins_node nodes[2], const char *name,
                             struct likeness likeness, instant now, struct buf *out)
 {
@@ -328,7 +338,8 @@ void twins_expect_different(const struct twins *twins, struct likeness likeness,
 
 void twins_expect_same(struct twins *twins, struct likeness likeness, const char *name)
 {
-    /* The first wait passes tomorrow's sessions, and the second the days of most erasures. */
+    /* Compare three times: now, after tomorrow's sessions have passed, and after most personal data
+     * is due for erasure. */
     static const struct {
         int hours, stride_hours;
     } waits[] = {{0, 1}, {28, STRIDE_HOURS}, {12 * 24, 12 * 24}};

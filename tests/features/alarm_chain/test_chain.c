@@ -1,4 +1,5 @@
-/* The links of the alarm chain, its answer, and the messages about a broken link. */
+/* Tests the alarm chain, the check of whether an alarm would reach anybody: each of its links
+ * (kiosks, rota, phones and so on), its overall result, and the messages about a broken link. */
 #include <string.h>
 
 #include "base/str.h"
@@ -23,7 +24,8 @@ static enum chain_state judge(struct test *test, enum chain_link_kind kind)
     return test->chain.links[kind].state;
 }
 
-/* "MINUTES NAME" for each step, with "!" after one that fails. */
+/* Returns whom an alarm is predicted to reach, as "MINUTES NAME" for each escalation step, with "!"
+ * after one that would fail. */
 static const char *list_steps(struct test *test)
 {
     const char *text = "";
@@ -60,7 +62,7 @@ static void remove_channel(struct test *test, const char *id)
     CHECK_INT(channel_remove(test->stage.world.hub.store, id, &verdict), OK);
 }
 
-/* Time passes while the kiosk stays in contact. */
+/* Lets the minutes pass, with the kiosk syncing every quarter of an hour. */
 static void pass_online(struct stage *stage, int minutes)
 {
     for (int i = 0; i < minutes; i += 15) {
@@ -70,7 +72,7 @@ static void pass_online(struct stage *stage, int minutes)
     }
 }
 
-/* Lets a drill call everybody. */
+/* Holds an alarm drill and lets it run until it has called everybody. */
 static void hold_drill_for(struct stage *stage, const char *nonce, const char *taker)
 {
     struct store *hub = stage->world.hub.store;
@@ -93,7 +95,8 @@ static void hold_drill(struct stage *stage, const char *nonce)
     hold_drill_for(stage, nonce, "liu");
 }
 
-/* The level that status, doctor, the metrics and the start page give the link "phones". */
+/* Returns the health level that yizhanctl status, doctor, the metrics and the start page report for
+ * the "phones" link of the alarm chain. */
 static enum health_level judge_as_health(struct test *test)
 {
     struct health health = {.store = test->stage.world.hub.store,
@@ -109,7 +112,9 @@ static enum health_level judge_as_health(struct test *test)
     return HEALTH_GOOD;
 }
 
-/* Liu takes each drill, and the manager's call ends as the row says. */
+/* Holds an alarm drill for each row of `cases`. The staff member Liu takes the drill, the phone
+ * call to the manager ends as the row says, and the row gives the expected state of the "phones"
+ * link. */
 static void test_a_call_counts_only_if_it_was_heard(void)
 {
     static const struct {
@@ -142,7 +147,8 @@ static void test_a_call_counts_only_if_it_was_heard(void)
         stage_pass(&test.stage, 5 * MINUTE_S);
         CHECK_INT(judge(&test, CHAIN_PHONES), cases[i].state);
         CHECK_INT(judge_as_health(&test), cases[i].level);
-        /* The hub gives up on a call without an outcome, so nothing is left for the next row. */
+        /* Wait until the hub stops asking the provider how a pending call ended, so that the call
+         * does not affect the next row of `cases`. */
         for (int k = 0; k < 2 && cases[i].reply == MESSAGING_PENDING; k++) {
             stage_leap(&test.stage, (int)i + 1, 1 + k);
             test.stage.questions = 0;
@@ -153,7 +159,8 @@ static void test_a_call_counts_only_if_it_was_heard(void)
     stop(&test);
 }
 
-/* Tencent never tells how a call ended. */
+/* The provider Tencent never reports how a call ended, so a phone number counts as working only
+ * once its owner has taken an alarm. */
 static void test_a_taking_confirms_the_takers_number(void)
 {
     struct test test;
@@ -179,7 +186,8 @@ static void test_a_taking_confirms_the_takers_number(void)
     stop(&test);
 }
 
-/* An early record may be incomplete, so the hub asks again when Aliyun advises it. */
+/* Aliyun's early record of a call may be incomplete, so the hub asks again after the time that
+ * Aliyun advises. */
 static void test_an_early_failure_is_checked_again(void)
 {
     struct test test;
@@ -234,7 +242,7 @@ static void test_only_a_tried_link_is_green(void)
     stop(&test);
 }
 
-/* The calls of a real alarm are those that the page has foretold. */
+/* The calls of a real alarm must be those that the alarm check page has predicted. */
 static void test_the_played_ladder_is_the_real_one(void)
 {
     struct test test;
@@ -270,7 +278,8 @@ static void test_a_duty_of_somebody_who_has_left(void)
     CHECK_INT(test.chain.state, CHAIN_BROKEN);
     CHECK_STR(test.chain.answer, "After today 22:00, an alarm would reach nobody on duty");
     CHECK(strstr(list_steps(&test), "0 Night!") != nullptr);
-    /* No drill would ever call her, so her number is not among the untried ones. */
+    /* No drill would ever call the member on night duty, so that phone number is not listed among
+     * the untried ones. */
     CHECK_STR(test.chain.links[CHAIN_PHONES].finding,
               "No call has got through yet to Evening 010-65529988, Boss");
     stop(&test);
@@ -289,7 +298,8 @@ static void test_a_weekly_duty_on_a_holiday(void)
     stop(&test);
 }
 
-/* A drill calls only those who are on duty, so the page must say when to hold it. */
+/* A drill calls only those who are on duty, so for an untried phone number the alarm check page
+ * must say when to hold one. */
 static void test_the_remedy_for_an_untried_number(void)
 {
     struct test test;
@@ -394,7 +404,7 @@ static void test_the_manager_is_told_once_in_the_afternoon(void)
     CHECK_STR(stage_take_routes(stage), "chat bundle");
     CHECK(stage_has_said(stage, "站长还没有留手机号"));
 
-    /* On the next day the robot is broken, so she gets a text. */
+    /* On the next day the group chat's bot is broken, so the manager gets a text message. */
     stage_set_phone(stage, "head", HEAD_MOBILE);
     channel_note_result(stage->world.hub.store, "chat", MESSAGING_POST,
                         &(struct messaging_result){.outcome = MESSAGING_BROKEN, .code = "93000"},

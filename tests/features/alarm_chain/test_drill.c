@@ -1,4 +1,5 @@
-/* Drills, on a provider that has only the templates of release 78d5200c. */
+/* Tests alarm drills, with a telephone provider that has only the message templates of release
+ * 78d5200c. */
 #include <string.h>
 
 #include "features/alarm_chain/drill.h"
@@ -51,7 +52,8 @@ static enum drill_refusal make(struct stage *stage, drill_move *move, const char
     return refusal;
 }
 
-/* Figures and report views are made from ops, and kiosks know only the feed. */
+/* Counts the database rows through which an alarm drill could show elsewhere: figures and report
+ * views are made from ops, and kiosks know only the feed. */
 static int64_t count_traces(struct stage *stage)
 {
     return world_int(stage->world.hub.store,
@@ -132,7 +134,7 @@ static void test_it_gives_way(void)
     stage_stop(&stage);
 }
 
-/* Tencent Cloud allows one call a night, and that belongs to an alarm. */
+/* Tencent Cloud allows one call a night, which a drill must leave for a real alarm. */
 static void test_it_leaves_the_reserve(void)
 {
     struct stage stage;
@@ -140,12 +142,14 @@ static void test_it_leaves_the_reserve(void)
     struct verdict verdict;
     start(&stage, MESSAGING_TENCENT);
     CHECK_INT(plan(&stage, "head", "a", 0), DRILL_NO_CALLS);
-    /* At 21:57 its later rounds would fall into the night, and at 21:30 they would not. */
+    /* A drill at 21:57 is refused, because its later rounds would fall into the night. One at 21:30
+     * is allowed. */
     CHECK_INT(plan(&stage, "head", "a", 22 * 60 + 57), DRILL_NO_CALLS);
     CHECK_INT(plan(&stage, "head", "b", 22 * 60 + 30), DRILL_ALLOWED);
     CHECK_INT(make(&stage, drill_call_off, "head"), DRILL_ALLOWED);
 
-    /* The limit is lowered after a drill has been planned. */
+    /* The limit on night calls is lowered after a drill has been planned, so the drill must make no
+     * call. */
     struct channel_setup setup = {.id = "phones", .limits = "calls_night=5"};
     CHECK_INT(channel_set_templates(stage.world.hub.store, &setup, &verdict), OK);
     CHECK_INT(plan(&stage, "head", "a", 1), DRILL_ALLOWED);
@@ -171,7 +175,8 @@ static void test_other_ends(void)
     stage_pass(&stage, 6 * MINUTE_S);
     CHECK_STR(stage_take_routes(&stage), "");
 
-    /* The hub was away at the planned time, and must not wake anybody hours later. */
+    /* The hub was down at the planned time, and must not run the drill hours later and wake
+     * people. */
     CHECK_INT(plan(&stage, "head", "b", 5), DRILL_ALLOWED);
     stage_leap(&stage, 1, 3);
     CHECK_INT(find_last(&stage).state, DRILL_INTERRUPTED);

@@ -1,4 +1,5 @@
-/* The sensors' link of the alarm chain. */
+/* Tests the part of the alarm check (the alarm chain) that says whether the sensors would raise an
+ * alarm. */
 #include <string.h>
 
 #include "base/str.h"
@@ -31,11 +32,12 @@ int main(void)
     CHECK(push(&stage, "\"other\":2", 0));
     CHECK_INT(judge(&stage).state, CHAIN_GOOD);
 
-    /* The hub was off, so nobody knows whether the device still reports. */
+    /* The hub was off for four days, so it is unknown whether the sensor still reports. */
     leap(&stage, 4 * (instant)DAY_S);
     CHECK_INT(judge(&stage).state, CHAIN_UNTRIED);
 
-    /* A device that is not attached is still a sensor. Attaching it gives its alarm a door. */
+    /* A device that is not attached to a resident still counts as a sensor, but its alarm has no
+     * home address until it is attached. */
     const char *id = select_text(&stage, "SELECT id FROM sensor_device");
     CHECK_INT(act(&stage, &stage.manager, OP_SENSOR_DETACH,
                   arena_printf(&stage.arena, ",\"op\":\"%s\"", id)),

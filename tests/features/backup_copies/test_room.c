@@ -1,4 +1,4 @@
-/* Only a kiosk's free disk limits the copy of the backup that it holds. */
+/* Tests that only a kiosk's free disk space limits the size of the backup copy that it can hold. */
 #include <jansson.h>
 
 #include "base/str.h"
@@ -8,7 +8,8 @@
 
 constexpr int64_t COPY_BYTES = 3'000'000'000;
 
-/* Returns whether the kiosk has one of the two places after it has reported this much room. */
+/* Returns whether the kiosk is one of the two that hold a backup copy, after it has reported this
+ * much free space. */
 static bool gets_place(struct world *world, const char *kiosk, int64_t room)
 {
     struct store *store = world->hub.store;

@@ -1,4 +1,5 @@
-/* The rows of 要通知的人, as a member who may open every ticket has them. */
+/* Reads the rows of 要通知的人 (people to notify), as a member who may open every ticket sees
+ * them. */
 #ifndef FEATURES_BOOKING_CONCERNED_H
 #define FEATURES_BOOKING_CONCERNED_H
 

@@ -141,7 +141,7 @@ static void test_the_last_place_is_given_once(void)
     struct world world;
     char ticket[TICKET_SIZE], phone[TICKET_SIZE];
     world_start_with(&world, 1, content);
-    /* The kiosk's op is still on its way when the phone asks. */
+    /* The kiosk's booking has not reached the hub yet when another visitor books by phone. */
     link_book_with(&world.kiosks[0], talk, 1, "hub", 1, "", ticket);
     CHECK_INT(by_phone(&world, talk, 1, phone).code, VERDICT_ACCEPTED);
     world_settle(&world);

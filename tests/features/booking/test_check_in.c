@@ -1,4 +1,5 @@
-/* Scans that the hub settles, the places of absentees, and which of a party came. */
+/* Tests check-in scans that the hub decides, the places of absent visitors, and which members of a
+ * party came. */
 #include <stdio.h>
 #include <string.h>
 
@@ -12,7 +13,8 @@
 #include "support/check.h"
 #include "support/world.h"
 
-/* "small" has two places from 10:00 to 11:00, and its absentees are marked at 10:15. */
+/* The test event "small" has two places from 10:00 to 11:00, and visitors who have not checked in
+ * are marked absent at 10:15. */
 constexpr int START = TEST_NOW + DAY_S + HOUR_S;
 constexpr int ABSENT_AT = START + 15 * MINUTE_S;
 #define SCAN ",\"slip\":1"
@@ -20,7 +22,7 @@ constexpr int ABSENT_AT = START + 15 * MINUTE_S;
 #define CHECK_STATE(scene, ticket, state)                                                          \
     CHECK_STR(world_state((scene)->world.hub.store, ticket), state)
 
-/* All three have booked at kiosk 0, so kiosk 1 knows none of them. */
+/* Three bookings, all made at kiosk 0, so kiosk 1 knows none of them. */
 struct scene {
     struct world world;
     char comes[TICKET_SIZE], scans[TICKET_SIZE], waits[TICKET_SIZE];
@@ -64,7 +66,8 @@ static void begin(struct scene *scene, const char *small_keys)
     world_settle(world);
 }
 
-/* Kiosk 1 goes offline after check-in has opened. */
+/* Plays the scene up to the session's start. The visitor `comes` checks in at kiosk 0, and kiosk 1
+ * syncs for the last time after check-in has opened. */
 static void begin_session(struct scene *scene)
 {
     begin(scene, nullptr);
@@ -74,7 +77,8 @@ static void begin_session(struct scene *scene)
     wait_until(scene, START);
 }
 
-/* The hub marks the absence, and hears from kiosk 0 afterwards. */
+/* Passes the check-in deadline, at which the hub marks the visitor `scans` as absent. Kiosk 0 syncs
+ * afterwards, but kiosk 1 does not. */
 static void pass_deadline(struct scene *scene)
 {
     wait_until(scene, ABSENT_AT);
@@ -112,7 +116,9 @@ static void test_place_goes_when_all_have_synced(void)
     struct scene scene;
     begin_session(&scene);
     wait_until(&scene, ABSENT_AT - MINUTE_S);
-    world_settle(&scene.world); /* The hub would not record the next sync by itself. */
+    /* Sync before the deadline. Without this, the hub would not record the time of the kiosks' sync
+     * after it. */
+    world_settle(&scene.world);
     pass_deadline(&scene);
     CHECK_STATE(&scene, scene.waits, "waiting");
     sync_kiosk(&scene, 1);
@@ -121,7 +127,8 @@ static void test_place_goes_when_all_have_synced(void)
     world_stop(&scene.world);
 }
 
-/* A cancellation frees its own place, and not the one that is held back. */
+/* A cancelled booking's place goes to the waiting list, but an absent visitor's place that the hub
+ * still holds back does not. */
 static void test_only_free_places_are_given(void)
 {
     struct scene scene;
@@ -226,7 +233,8 @@ static void test_scans_that_do_not_count(void)
     world_stop(&scene.world);
 }
 
-/* Its holder came, but the offer lapsed at the start while the kiosk was offline. */
+/* The holder of an offered place came and scanned, but the offer lapsed at the session's start
+ * while the kiosk was offline. */
 static void test_scan_before_an_offer_lapses(void)
 {
     struct scene scene;
@@ -281,7 +289,8 @@ static void test_which_children_came(void)
     CHECK_INT(check_in_at_hub(&scene, ticket, "").code, VERDICT_ACCEPTED);
     CHECK_INT(count_unrecorded(&scene), 3);
 
-    /* The teacher's later answer counts, although the parent's arrives last. */
+    /* The parent checks in one person at an offline kiosk, and the teacher later records that two
+     * came. The teacher's entry counts, although the parent's reaches the hub last. */
     do_at(&scene, 0, OP_CHECK_IN, ticket, ",\"came\":1");
     check_party(scene.world.kiosks[0].store, ticket, 1, 0);
     wait_until(&scene, START + MINUTE_S);
@@ -293,7 +302,7 @@ static void test_which_children_came(void)
     check_party(hub, ticket, 2, 5);
     CHECK_INT(world_int(hub, "SELECT count(*) FROM ticket_event WHERE kind = 'check_in'"), 1);
 
-    /* After the end only staff can correct it. */
+    /* After the session's end, only staff can correct who came. */
     wait_until(&scene, START + 2 * HOUR_S);
     CHECK_INT(check_in_at_hub(&scene, ticket, ",\"came\":3").code, VERDICT_REFUSED);
     check_in_at_hub(&scene, ticket, BY_STAFF ",\"came\":1,\"which\":4");
@@ -328,7 +337,7 @@ static void test_answers(void)
     party.which = 2;
     CHECK_STR(party_describe(&party, LANG_EN, &arena), "Here: Bo. Absent: Al");
     CHECK_STR(list_labels(&party, &arena), "Al is here too 3; It is Al instead 1; ");
-    /* A party that was made smaller keeps its names. */
+    /* A booking whose number of places was reduced keeps all the names that were given. */
     party = (struct party){.seats = 1, .named = 3, .names = "Al\nBo\n"};
     CHECK_STR(list_labels(&party, &arena), "Only Al is here 1; Only Bo is here 2; ");
     party = (struct party){.seats = 2, .named = 1, .names = "Al\n"};
@@ -349,7 +358,8 @@ static void test_staff_admit_a_waiting_party_from_the_start(void)
     world_stop(&scene.world);
 }
 
-/* `phone` is as for link_book. Returns the kiosk's own verdict. */
+/* Checks in by a typed phone number, and returns the kiosk's own verdict. `phone` is a small
+ * integer that stands for the phone number, as in link_book. */
 static struct verdict type_number(struct scene *scene, int kiosk, int phone)
 {
     struct test_kiosk *at = &scene->world.kiosks[kiosk];
@@ -374,7 +384,9 @@ static void test_late_number_removes_absence(void)
 {
     struct scene scene;
     begin_session(&scene);
-    for (int phone = 30; phone >= 2; phone--) { /* Offline tries are no guesses. */
+    /* Phone numbers that are tried at an offline kiosk do not count towards the limit on wrong
+     * guesses. */
+    for (int phone = 30; phone >= 2; phone--) {
         CHECK_INT(type_number(&scene, 1, phone).code, VERDICT_PROVISIONAL);
     }
     pass_deadline(&scene);
@@ -386,7 +398,8 @@ static void test_late_number_removes_absence(void)
     world_stop(&scene.world);
 }
 
-/* Both kiosks were offline, and the one at which she has booked is heard last. */
+/* Both kiosks were offline, and the check-in reaches the hub before the booking from the other
+ * kiosk does. */
 static void test_number_before_its_booking(void)
 {
     struct scene scene;

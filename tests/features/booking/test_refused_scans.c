@@ -1,5 +1,5 @@
-/* A visitor scans in time while her session is called off. If the session takes place after all,
- * she does not count as absent. */
+/* Tests a visitor who scans her slip to check in on time while her session is cancelled. If the
+ * session takes place after all, she must not count as absent. */
 #include "lib/sqlite/db.h"
 #include "support/check.h"
 #include "support/world.h"
@@ -7,7 +7,7 @@
 #define CHECK_STATE(scene, ticket, state)                                                          \
     CHECK_STR(world_state((scene)->world.hub.store, (scene)->ticket), state)
 
-/* "small" begins tomorrow at 10:00, and lasts an hour. */
+/* The test event "small" begins tomorrow at 10:00, and lasts an hour. */
 constexpr int START = TEST_NOW + DAY_S + HOUR_S;
 constexpr int SCANNED_AT = START - 10 * MINUTE_S;
 
@@ -43,7 +43,7 @@ static void switch_session(struct world *world, enum op_kind kind)
     world_settle(world);
 }
 
-/* The backup is made before the call-off. */
+/* Sets up the scene. The backup is made before the session is cancelled. */
 static void begin(struct scene *scene, instant scanned_at)
 {
     struct world *world = &scene->world;

@@ -1,5 +1,6 @@
-/* Whatever a visitor was promised holds after a restore, in every order in which three kiosks can
- * resend, and whatever has become of the programme before they do. */
+/* Tests that whatever a visitor was promised holds after the hub is restored from a backup, in
+ * every order in which three kiosks can resend their ops, and however the event has changed before
+ * they do. */
 #include <stdio.h>
 
 #include "base/str.h"
@@ -27,24 +28,25 @@ static const char extra[] =
 
 enum opening {
     BOOKED,     /* one place on Wednesday the 25th */
-    WAITING,    /* the same on the waiting list, behind a party that fills the session */
-    NEW_SERIES, /* the same in a series that the backup does not have */
+    WAITING,    /* one place on that day's waiting list, behind a party that fills the session */
+    NEW_SERIES, /* one place in an event that the backup does not have */
     FILED,
 };
 
 struct step {
     int kiosk;
     enum op_kind kind;
-    const char *more; /* NULL ends the steps */
-    bool is_of_other; /* of the party that fills the session */
-    instant at;       /* 0: a minute after the step before */
+    const char *more; /* further JSON members of the op's body; NULL ends the list of steps */
+    bool is_of_other; /* the op is for the other booking, the one that fills the session */
+    instant at;       /* when the op is made; 0 means a minute after the previous one */
 };
 
 struct story {
     const char *name;
     enum opening opening;
     struct step steps[STEPS_MAX];
-    const char *rhythm; /* which "small" gets right after the restore, or NULL */
+    /* the schedule that the event "small" gets right after the restore, or NULL */
+    const char *rhythm;
     const char *expected;
 };
 
@@ -104,8 +106,9 @@ static const struct story stories[] = {
      "confirmed 4 4"},
 };
 
-/* Staff sign in at the kiosk in real life. Here the hub records their steps as it would a signed
- * one, and the test hands them to the restored hub in the kiosk's turn. */
+/* An op by staff. In real use staff sign it at a kiosk. Here the hub records it as it would a
+ * signed one, and the test keeps it to give it to the restored hub when that kiosk resends its
+ * ops. */
 struct staff_step {
     struct op op;
     struct verdict verdict;
@@ -190,7 +193,8 @@ static void resend(struct world *world, const struct story *story, struct staff_
     world_hub_time(world);
 }
 
-/* Leaves the world open, after the restore and with all kiosks back. */
+/* Plays the story, restores the hub from a backup made before it, and lets the kiosks resend their
+ * ops in this order. The caller must stop the world. */
 static void play(struct world *world, const struct story *story, const int order[KIOSKS],
                  char ticket[TICKET_SIZE])
 {
@@ -236,8 +240,9 @@ static void test_every_order(const struct story *story)
     }
 }
 
-/* Staff said "done" on the web, and the restore lost it. They are told of the visitor's answer,
- * and enter it again. A confirmation then holds, but an old "not solved" does not undo new work. */
+/* Staff marked a request as done on the web, and a restore of the hub lost that op. They are told
+ * of the visitor's reaction, the op `answer`, and mark the request as done again. A confirmation
+ * then holds, but an old "not solved" does not undo the new work. */
 static void test_step_lost_for_good(enum op_kind answer, const char *state)
 {
     struct world world;
@@ -256,7 +261,8 @@ static void test_step_lost_for_good(enum op_kind answer, const char *state)
     world_stop(&world);
 }
 
-/* Steps of the first time may stay without an effect, but the state is that of the last step. */
+/* A request is worked on twice. The steps of the first round may have no effect, but the final
+ * state must be that of the last step. */
 static void test_worked_on_twice(bool is_done_again)
 {
     const struct story story = {
@@ -278,7 +284,8 @@ static void test_worked_on_twice(bool is_done_again)
 
 constexpr int NEW_DATE_IS_GONE = 2;
 
-/* When staff enter the lost date again, the visitor has the places that were promised. */
+/* A visitor's booking was moved to a session date that a restore of the hub has lost. When staff
+ * enter that date again, the visitor has the places that were promised. */
 static void test_date_comes_back(void)
 {
     struct world world;
@@ -292,7 +299,8 @@ static void test_date_comes_back(void)
     world_stop(&world);
 }
 
-/* An earlier release dropped the change, and a rebuild must not alter that booking. */
+/* An earlier release ignored a rebooking whose new date a restore had lost. Rebuilding the tables
+ * from the op log must not alter that booking now. */
 static void test_change_dropped_by_earlier_release(void)
 {
     struct world world;

@@ -1,5 +1,6 @@
-/* Every way of opening a resident's case, with every role and every way of taking and ending it.
- * Without --all, each pair of an opening and a role gets one of the endings. */
+/* Tests every way in which concern for a resident opens a care case, with every staff role and
+ * every way of taking and ending the case. Without --all, each pair of an opening and a role gets
+ * only one of the endings. */
 #include <stdlib.h>
 
 #include "base/scope.h"
@@ -50,7 +51,7 @@ struct play {
     struct scene scene;
     struct clerk staff[ROLES], warden;
     enum opening opening;
-    enum role taker; /* ROLES: nobody has taken it */
+    enum role taker; /* who has taken the case; ROLES if nobody has */
     int day;
 };
 
@@ -99,7 +100,8 @@ static bool has_whistle(const struct play *play)
     return play->opening == WHISTLE || play->opening == WHISTLE_AND_CALL;
 }
 
-/* With "", the care ladder must have sent nothing. */
+/* Lets the minutes pass and checks that a notification of type `event` was sent. If `event` is "",
+ * the care escalation must have sent nothing. */
 static void expect_event(struct play *play, int minutes, const char *event)
 {
     stage_pass(&play->scene.stage, minutes * MINUTE_S + 1);
@@ -234,7 +236,8 @@ static const char *find_whistle_taker(struct play *play)
         "SELECT a.taken_by FROM alarm a JOIN care_event e ON e.ref = a.id WHERE e.person = ?1");
 }
 
-/* With ROLES, nobody has the case or its whistle, and the calls of both have just resumed. */
+/* Checks which staff role has taken the care case and its alarm. If `taker` is ROLES, nobody has,
+ * and the phone calls to staff about both must have just resumed. */
 static void expect_taker(struct play *play, enum role taker)
 {
     stage_pass(&play->scene.stage, 1);
@@ -269,7 +272,9 @@ static void play_case(struct play *play, enum opening opening, enum role role, c
         compare(play, RINGING);
     }
     if (str_equal(ending, "ward.moved")) {
-        respond(scene, "cold"); /* Without one, staff are asked at once whether she is back. */
+        /* Without an emergency response in force, staff would be asked at once whether the elder is
+         * back. */
+        respond(scene, "cold");
     }
     if (str_equal(ending, "away")) {
         enter(scene, "visit", "away");
@@ -299,7 +304,8 @@ static void test_the_ladder_pauses_only_when_all_are_taken(struct play *play)
     press_as(play, STEWARD, "result.seen");
     expect_event(play, 0, "care.paused");
     play->scene.person = first;
-    /* A knock calls the manager at once, and no taking puts off the advice to call the police. */
+    /* After a knock that nobody answers, the hub calls the manager at once. Taking the case does
+     * not delay its advice to call the police. */
     press_as(play, GREETER, "result.no_answer");
     expect_event(play, 20, "care.escalated");
     CHECK(says(open_as(play, GREETER, "care/enter"), "139 0000 4321"));
@@ -310,7 +316,8 @@ static void test_the_ladder_pauses_only_when_all_are_taken(struct play *play)
     CHECK(says(open_as(play, GREETER, "care/enter"), "Take the case to see"));
     press_as(play, MANAGER, "result.no_answer");
     CHECK(says(open_as(play, MANAGER, "care/enter"), "Call 110 now"));
-    /* The wrong word was pressed, and corrected. */
+    /* The elder's responsible worker records "reached" by mistake, and then corrects it to "not
+     * reached". */
     press_as(play, STEWARD, "ward.reached");
     expect_event(play, 0, "care.closed");
     press_as(play, STEWARD, "ward.unreached");
@@ -437,7 +444,8 @@ static void test_a_withdrawn_mistake_is_no_news(struct play *play)
         CHECK(stage_has_said(stage, "有 1 位居民的情况记错了") &&
               !stage_has_said(stage, "都有消息了"));
 
-        /* Once she has been reached, the end of another alert does not speak of her. */
+        /* Once this elder has been reached, the closing message of another elder's alert must not
+         * mention her. */
         press_as(play, STEWARD, "result.seen");
         const char *reached = play->scene.person;
         add_elder(&play->scene, "ring");
@@ -463,7 +471,8 @@ static void test_a_taker_is_rung_when_his_time_runs_out(struct play *play)
     expect_event(play, CARE_TAKEN_MINUTES - 1, "");
     expect_event(play, 1, "call " GREETER_MOBILE);
 
-    /* After his knock he needs his phone to reach the family, until it is time for the police. */
+    /* After knocking, the greeter needs her phone to reach the elder's family, so the hub does not
+     * ring her until it is time to call the police. */
     take(play, GREETER);
     press_as(play, GREETER, "result.no_answer");
     stage_pass(&play->scene.stage, (CARE_DOOR_MINUTES - 1) * MINUTE_S);
@@ -590,7 +599,9 @@ static void test_a_file_stays_until_she_is_reached(struct play *play)
     CHECK_INT(accept_transfer(play), REASON_NONE);
 }
 
-/* An earlier release's op has no `case`, and a restored hub may lack the file. */
+/* Tests that an emergency check which found an elder unreached opens a care case even if it left no
+ * entry in the care file. That happens if an earlier release made the op without `case`, or if a
+ * restored hub lacked the file. */
 static void test_a_check_without_an_entry_opens_the_case(struct play *play)
 {
     struct scene *scene = &play->scene;

@@ -1,5 +1,5 @@
-"""A greeter's duty on the first day of the Spring Festival, with calls and a building rep's
-report."""
+"""Tests a greeter's duty on the first day of the Spring Festival, with the daily calls to elders
+and a building rep's report."""
 
 import csv
 import dataclasses
@@ -37,7 +37,8 @@ def press(client, page, part, **answers):
 
 
 class LinkedPhone(Client):
-    """It keeps every cookie of an answer, because the link has one of its own."""
+    """A client that keeps every cookie of an HTTP response, because the link that pairs a phone
+    sets a cookie of its own."""
 
     def exchange(self, *request):
         answer, body = super().exchange(*request)
@@ -48,7 +49,8 @@ class LinkedPhone(Client):
 
 
 class Holiday:
-    """Prepares the station on the eve. Three elders get a daily call, and the third is away."""
+    """Prepares the station on the eve of the festival. Three elders get a daily call, and the third
+    is away."""
 
     def __init__(self, port, ctl, rows, folder):
         self.port, self.warden = port, LinkedPhone(port)
@@ -161,7 +163,8 @@ class DutyTest(PageTest):
             press(gao if is_hers else boss, f"care/enter/{person}/call", "result.phoned")
 
     def begin_centre_with_saturdays(self):
-        """Returns the manager and the elder, whom 刘姐 looks after. 小高 looks after nobody."""
+        """Starts a centre that is also staffed on Saturday mornings. Returns its manager and an
+        elder whom the staff member 刘姐 looks after. Her colleague 小高 looks after nobody."""
         hours = {**stations.CENTRE.hours, "sat.open": "9:00-12:00", "sat.staffed": "9:00-12:00"}
         programmes = {**stations.CENTRE.programmes, "take.care.demo-care": "1"}
         own = stations.start(self.stage, dataclasses.replace(stations.CENTRE, hours=hours,

@@ -1,4 +1,5 @@
-/* Transfers between two stations. world_stop compares a rebuild with what is live. */
+/* Tests transfers of an elder's care between two stations. world_stop also checks that rebuilding
+ * the tables from the op log gives the same rows. */
 #include <string.h>
 
 #include <jansson.h>
@@ -37,7 +38,7 @@ struct stage {
     const char *last; /* the id of the last op */
 };
 
-/* The fields are JSON with ' for ", and $ stands for the elder. */
+/* Parses `fields` as the members of a JSON object, with ' for " and $ for the elder's id. */
 static json_t *parse(struct stage *s, const char *fields)
 {
     SCOPED_BUF text = {};
@@ -134,7 +135,7 @@ static bool is_kept(struct stage *s, int64_t op)
                   "i", op) != 0;
 }
 
-/* The kiosk does not send it yet. */
+/* Makes an op at the kiosk, which does not send it yet. */
 static struct op_id make_offline(struct stage *s, enum op_kind kind, const char *fields)
 {
     static struct intent intent;
@@ -194,13 +195,15 @@ static void test_care_goes_on(void)
                                " AND tbl IN('resident', 'care_file', 'care_entry')"),
               2);
 
-    /* Neither the register nor an undone visit brings her back. */
+    /* Neither a change in the register nor an undone visit brings the elder back to the old
+     * station. */
     CHECK_INT(act(&s, "head", OP_RESIDENT_STATE, HER ",'state':'here'"), REASON_MOVE_GONE);
     CHECK_INT(world_int(s.hub, "SELECT count(*) FROM report_presence WHERE station = 'demo'"), 1);
     MUST(&s, "head", OP_CARE_UNDO, TEXT(&s, HER ",'op':'%s','restores':1", s.visit));
     CHECK_INT(care_escape_of(s.hub, s.elder), CARE_NO_FILE);
 
-    /* The old entry is erased, and the assessment stays with the new file. */
+    /* The elder's register entry at the old station is erased, and the care assessment stays with
+     * the new care file. */
     pass_days(&s, PEOPLE_ERASE_DAYS + 2);
     CHECK(care_file_find(s.hub, moved, &file) && !file.is_over && file.is_carried);
     CHECK(!is_kept(&s, old.person.op) && !is_kept(&s, move.op));
@@ -222,7 +225,8 @@ static void test_what_is_open_goes_along(const char *result, int days, unsigned 
     MUST(&s, "head", OP_CARE_ENTER, entry(&s, "visit", result));
     MUST(&s, "head", OP_CARE_MOVE, ASK);
     pass_days(&s, days);
-    if (days > CARE_STAY_DAYS) { /* A stay that nobody has confirmed is an alert. */
+    /* A hospital stay that staff have not confirmed raises an alert. */
+    if (days > CARE_STAY_DAYS) {
         CHECK_INT(act(&s, "other", OP_RESIDENT, ACCEPT), REASON_CARE_ALERT_OPEN);
         MUST(&s, "head", OP_CARE_ENTER, entry(&s, "visit", result));
     }
@@ -263,7 +267,7 @@ static void test_an_announced_absence_goes_along(void)
     stop(&s);
 }
 
-/* Somebody who did not know of the absence has seen her, so she may be at home. */
+/* A member who did not know of the absence has seen the elder, who may therefore be at home. */
 static void test_an_absence_in_doubt_pauses_no_care_at_the_new_station(void)
 {
     static struct stage s;
@@ -309,7 +313,8 @@ static void test_refusals(void)
     stop(&s);
 }
 
-/* An erasure on request closes the file as the hub's operator. */
+/* A pending transfer ends when the elder dies or the care file is closed. The close is made without
+ * a staff member, as the hub does when a resident asks for erasure. */
 static void test_transfer_ends_with_file(void)
 {
     static struct stage s;
@@ -373,7 +378,7 @@ static void test_merged_while_in_hospital(void)
     CHECK_INT(person.state_at, since);
     CHECK_INT(care_escape_of(s.hub, s.last), CARE_CARRY);
 
-    /* A mistaken entry at the new station does not make the stay forgotten. */
+    /* Undoing a mistaken visit record at the new station must not erase the hospital stay. */
     s.elder = s.last;
     MUST(&s, "other", OP_CARE_ENTER, entry(&s, "visit", "home"));
     MUST(&s, "other", OP_CARE_UNDO, TEXT(&s, HER ",'op':'%s','restores':1", s.last));

@@ -1,4 +1,4 @@
-"""Residents in care move from the example station to its neighbour, on a real hub."""
+"""Tests, on a real hub, residents in care who move from the example station to its neighbour."""
 
 import pathlib
 import re
@@ -27,7 +27,9 @@ MORE_KINDS = """  kinds:
 CLASS = "hardships: [{id: rs-alone, name: {zh: 独居老人, en: Seniors living alone}}]\n"
 ESTATE = "linhe-yard"
 LEDGER = "/counter/ledger/"
-OLD_ROOM = r"(?a:\b501\b)"  # These digits can also be part of a random id or token.
+# Match the room number as a whole word, because its digits can also be part of a random id or
+# token.
+OLD_ROOM = r"(?a:\b501\b)"
 OF_THE_OLD_STATION = "咳嗽|低保|用药|纺机|" + OLD_ROOM
 DAY_S = 24 * 3600
 

@@ -1,5 +1,5 @@
-/* A test that includes the kiosk's headers cannot include support/hire.h: both have a struct clerk.
- */
+/* Hires staff for tests that include the kiosk's headers. Those cannot include support/hire.h,
+ * because both define a struct clerk. */
 #ifndef FEATURES_CLOSURES_COLLEAGUES_H
 #define FEATURES_CLOSURES_COLLEAGUES_H
 

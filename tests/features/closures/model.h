@@ -8,7 +8,8 @@
 enum { DAY = 48, DAYS = 120, SLOTS = DAY * DAYS, DUTIES = 8, HOLIDAY_ROW = 7 };
 enum { DESK_OPENS = 17, DESK_CLOSES = 35 };
 
-/* Each row is a set of slots. Without a week, the desk is staffed on working days. */
+/* A week's open and staffed hours. Each array element is one weekday, or holidays, as a bit set of
+ * half-hour slots. If `exists` is false, the desk is staffed on working days. */
 struct model_week {
     bool exists, shifts_as_monday;
     uint64_t open[HOLIDAY_ROW + 1], staffed[HOLIDAY_ROW + 1];
@@ -16,12 +17,14 @@ struct model_week {
 
 enum model_place { MODEL_UNCHOSEN, MODEL_AT_STATION, MODEL_BY_PHONE };
 struct model_duty {
-    unsigned weekdays; /* 0: it has `day` instead */
+    /* the duty's weekdays as a bit set; 0 if it is on the single `day` instead */
+    unsigned weekdays;
     int day, starts, ends;
     enum model_place place;
     bool follows_phone;
-    bool overrules;  /* Staff have said that its person comes in spite of the closures. */
-    int from, until; /* the slots in which the content has it */
+    bool overrules; /* Staff have said that the person on this duty comes despite any closure. */
+    /* the range of half-hour slots during which the published content has this duty */
+    int from, until;
 };
 
 struct model_station {
@@ -33,12 +36,15 @@ struct model_station {
     bool has_night_phone;
 };
 
-bool model_is_open(const struct model_station *model, int slot); /* or not known to be shut */
+/* Returns whether the station is open in this half-hour slot. One without weekly hours counts as
+ * open unless a closure shuts it. */
+bool model_is_open(const struct model_station *model, int slot);
 bool model_is_working(const struct model_station *model, int slot);
 bool model_is_there(const struct model_station *model, int slot);
-/* Returns the set of duties whose phone is answered. */
+/* Returns, as a bit set, the duties whose phone is answered in this half-hour slot. */
 unsigned model_list_duties(const struct model_station *model, int slot);
-/* These return the slot at whose start the time ends. */
+/* These add a time limit in days or hours to `slot`, and return the half-hour slot at whose start
+ * it ends. */
 int model_add_days(const struct model_station *model, int slot, int days);
 int model_add_hours(const struct model_station *model, int slot, int hours);
 

@@ -1,4 +1,5 @@
-"""A keeper says that she is away or closed, and which duties are by phone. The kiosk follows."""
+"""Tests that the kiosk's screens follow when staff enter an absence or a closure of the station,
+and that they say which duties are by phone only."""
 
 import datetime
 import os
@@ -128,7 +129,8 @@ class Closures(PageTest):
         self.hub.wait_report("booking", state="booked")
 
     def close(self, **fields):
-        """Returns the review, and the page after publishing it."""
+        """Enters and publishes a closure of the station. Returns the review page, and the page
+        shown after publishing."""
         review = fill(self.client, self.client.get(LEDGER + "closures/other"), "closure.next",
                       {"f." + name: value for name, value in fields.items()})
         return review, expect(fill(self.client, review, "closure.publish", {}), "发布了")

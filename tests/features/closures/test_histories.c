@@ -30,7 +30,8 @@ constexpr int SLOT_S = 30 * MINUTE_S;
 constexpr int START = 18;
 constexpr int LIVED_DAYS = 16;
 constexpr int CLASS = 20;
-/* The model's duties are the stored ones, one that is planned, and those from the form. */
+/* The model's duties are, in this order: STORED_DUTIES in the loaded content, one in a scheduled
+ * publication, and from index FIRST_OF_FORM those entered on the rota page. */
 constexpr int STORED_DUTIES = 3;
 constexpr int FIRST_OF_FORM = 4;
 
@@ -64,7 +65,7 @@ static const char *say_clock(struct history *h, int slot)
     return FORMAT(h, "%02d:%02d", slot / 2, slot % 2 * 30);
 }
 
-/* ---- drawing ---- */
+/* ---- drawing random values ---- */
 
 static const char *draw_spans(struct history *h, int n, uint64_t *out)
 {
@@ -79,7 +80,8 @@ static const char *draw_spans(struct history *h, int n, uint64_t *out)
     return text;
 }
 
-/* A week that lasts for some days only may have no staff at all. */
+/* Generates random weekly hours, fills *week with them and returns them as content JSON. Hours that
+ * apply for only a few days may have no staffed time at all. */
 static json_t *draw_week(struct history *h, bool has_staff, struct model_week *week)
 {
     *week = (struct model_week){.exists = true, .shifts_as_monday = pick(h, 0, 1) == 1};
@@ -133,7 +135,7 @@ static json_t *draw_calendar(struct history *h)
 
 /* ---- publishing ---- */
 
-/* Takes over the body. */
+/* Submits an op as staff, and takes ownership of `body`. */
 static void submit(struct history *h, enum op_kind kind, json_t *body)
 {
     struct apply_context context = {.arrived_at = h->world.clock.wall, .by_staff = true};
@@ -201,7 +203,8 @@ static const char *answer(void *ctx, [[maybe_unused]] const char *subject,
     return nullptr;
 }
 
-/* Makes the page as for a browser. `fields` has names and answers in turn. */
+/* Builds the staff page at `path` as for a manager's browser. `fields` alternates the names of form
+ * fields and their values. */
 static struct ledger_page open_page(struct history *h, const char *path, const char *const *fields)
 {
     const struct member head = {.id = "head", .role = MEMBER_HEAD, .is_active = true};
@@ -251,7 +254,8 @@ static const char *enter_closure(struct history *h, const char *path, int from, 
                   "closure.next");
 }
 
-/* The model has the closure only until `ended`. */
+/* Publishes a closure of the station from the half-hour slot `from` to `until`. The model has it
+ * only until `ended`, when the caller will end it early. */
 static void close_station(struct history *h, int from, int until, int ended)
 {
     bool is_shut = pick(h, 0, 1) == 1;
@@ -264,7 +268,7 @@ static void close_station(struct history *h, int from, int until, int ended)
     }
 }
 
-/* Returns the form behind the day's first cell that has nobody, or NULL. */
+/* Returns the path of the form behind the day's first empty rota cell, or NULL. */
 static const char *find_empty_cell(struct history *h, int day)
 {
     const char *path = FORMAT(h, "rota/%s", say_day(h, day));
@@ -278,7 +282,8 @@ static const char *find_empty_cell(struct history *h, int day)
     return nullptr;
 }
 
-/* The form gives the day's weekly duties a date too, which the model does not know of. */
+/* Returns whether the day has a weekly duty. The rota form would add a date to such a duty too,
+ * which the model does not simulate. */
 static bool has_weekly_duty(const struct history *h, int day)
 {
     unsigned weekdays = 0;
@@ -307,7 +312,8 @@ static void enter_duty(struct history *h, int i, int day)
           "rota.save");
 }
 
-/* Returns the slot from which the model holds. */
+/* Publishes random hours, closures and duties, and returns the half-hour slot from which the model
+ * can be compared with the product. */
 static int publish_all(struct history *h)
 {
     json_auto_t *week = pick(h, 0, 2) > 0 ? draw_week(h, true, &h->model.weeks[0]) : nullptr;
@@ -319,7 +325,8 @@ static int publish_all(struct history *h)
     plan_week(h, 1, week, first, end);
     int compared_from = now;
     if (pick(h, 0, 1) == 1) {
-        /* Two weeks that overlap are merged, so the model holds only after the first has ended. */
+        /* Two scheduled sets of weekly hours whose periods overlap are merged, so the model is
+         * valid only after the first period has ended. */
         int gap = pick(h, 0, 4);
         bool overlaps = gap == 4 && end - 1 > first;
         plan_week(h, 2, week, overlaps ? end - 1 : end + gap, DAYS);
@@ -339,7 +346,8 @@ static int publish_all(struct history *h)
     }
     for (int i = FIRST_OF_FORM; i < DUTIES; i++) {
         int day = i == FIRST_OF_FORM && first > 0 ? first : pick(h, 1, LIVED_DAYS);
-        while (has_weekly_duty(h, day)) { /* Every calendar has a holiday. */
+        /* The loop ends, because every calendar has a holiday, which has no weekly duty. */
+        while (has_weekly_duty(h, day)) {
             day = day % LIVED_DAYS + 1;
         }
         enter_duty(h, i, day);
@@ -398,7 +406,7 @@ static void check_phones(struct history *h, const struct station *station, int s
     instant change = presence_find_change(catalogue, station, PRESENCE_PHONE, at_slot(slot));
     CHECK(change == 0 ||
           str_equal(presence_find(catalogue, station, change - 1).phone.number, phone.number));
-    /* An empty span asks about its one moment. */
+    /* A time span of zero length must give the presence at that single moment. */
     CHECK_INT(
         presence_holds_between(catalogue, station, PRESENCE_THERE, at_slot(slot), at_slot(slot)),
         model_is_there(model, slot));
@@ -408,7 +416,8 @@ static void check_phones(struct history *h, const struct station *station, int s
           (n > 0 && called[0].kind == ON_DUTY_NIGHT));
 }
 
-/* The product says 23:59 for the end of a day. */
+/* Converts a time to a half-hour slot. A minute is added, because the product uses 23:59 for the
+ * end of a day. */
 static int to_slot(instant at)
 {
     return (int)((at + MINUTE_S - at_slot(0)) / SLOT_S);
@@ -420,7 +429,8 @@ static void check_due_times(struct history *h, const struct station *station, in
     struct term term = {.unit = TERM_WORKING_DAYS, .n = pick(h, 1, 3)};
     int due = to_slot(catalogue_due(catalogue, station, &term, at_slot(slot)));
     CHECK_INT(due, model_add_days(&h->model, slot, term.n));
-    /* A closure on a weekday of the limit makes "working days" untrue. */
+    /* If a closure falls on a weekday within the time limit, the wording must not say "working
+     * days". */
     for (int at = slot; at < due; at += DAY) {
         CHECK(!h->model.is_away[at] ||
               str_equal(promise_words_fit(station, "工作日", at_slot(slot), &h->arena), "值班日"));
@@ -476,7 +486,8 @@ static void check_store(struct history *h, struct store *store, int slot)
 
 /* ---- naming people ---- */
 
-/* The model learns of none of these duties, because they change nothing but the name. */
+/* Assigns staff members to random shifts on the rota page. The model is not told, because that
+ * changes only who is named for a shift, and not the staffed hours. */
 static int name_everybody(struct history *h)
 {
     json_auto_t *week = pick(h, 0, 3) > 0 ? draw_week(h, true, &h->model.weeks[0]) : nullptr;
@@ -562,9 +573,13 @@ int main(int argc, char **argv)
         run_history(first + i, name_everybody);
     }
     if (argc == 1) {
-        run_history(66, publish_all); /* Two planned weeks overlap, and both close the same day. */
+        /* With this seed, two scheduled sets of weekly hours overlap, and both close the same
+         * day. */
+        run_history(66, publish_all);
         run_history(
-            75, publish_all); /* A station gets its first week while a loan's return is put off. */
+            /* With this seed, a station gets its first weekly hours while the due day of a loan is
+             * postponed. */
+            75, publish_all);
     }
     return check_done();
 }

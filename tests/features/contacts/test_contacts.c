@@ -1,4 +1,5 @@
-/* After a correction the new phone number finds the ticket, and the old one finds nothing. */
+/* Tests that after a ticket's phone number is corrected, the new number finds the ticket and the
+ * old one finds nothing. */
 #include <stdio.h>
 #include <string.h>
 
@@ -75,7 +76,8 @@ static size_t count_found(const char *words)
     return results.of[RECORD_BOOKING].n + results.of[RECORD_REQUEST].n;
 }
 
-/* Look-ups at kiosks and on phones, limits and a resident's history all go by the contact key. */
+/* Counts the envelopes of personal data that have this phone number's contact key (its hash).
+ * Look-ups at kiosks and on phones, limits per person and a resident's history all use that key. */
 static int64_t count_keyed(const char *phone)
 {
     unsigned char key[HASH_SIZE];

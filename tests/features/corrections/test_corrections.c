@@ -1,5 +1,5 @@
-/* Staff undo entries and read a late borrower's number, through the staff pages of hub and kiosk.
- */
+/* Tests how staff undo mistaken entries and read the phone number of an overdue borrower, through
+ * the staff pages of hub and kiosk. */
 #include <string.h>
 
 #include "base/scope.h"
@@ -21,7 +21,8 @@ static const char content[] =
     "\"chairs\",{\"id\":\"chairs\",\"station\":\"demo\",\"group\":\"chair\",\"name\":\"C\","
     "\"count\":4,\"lent\":\"scanned\",\"days\":3}],[\"station\",\"far\",{\"id\":\"far\","
     "\"name\":\"F\",\"phone\":\"1\",\"desk\":{\"opens\":\"08:30\",\"closes\":\"17:30\"}}]";
-static const char today[] = "small.2026-11-24"; /* at 10:00 */
+/* today's session of the test event "small", which starts at 10:00 */
+static const char today[] = "small.2026-11-24";
 
 #define ASKED "{\"item\":\"gloves\",\"group\":\"glove\",\"n\":1}"
 #define GIVEN "{\"item\":\"gloves\",\"group\":\"glove\",\"n\":1,\"is_given\":1}"
@@ -41,7 +42,8 @@ static void begin(struct scene *scene)
     hire(&scene->world, "zhao", MEMBER_HEAD, "far", &scene->far);
 }
 
-/* world_stop checks that a rebuild gives the same tables. */
+/* Ends the test. world_stop also checks that rebuilding the tables from the op log gives the same
+ * rows. */
 static void end(struct scene *scene)
 {
     world_settle(&scene->world);
@@ -68,7 +70,7 @@ static bool shows(struct ledger_page page, const char *text)
     return strstr(json.data, text) != nullptr;
 }
 
-/* At the first kiosk; it is not sent yet. */
+/* Presses a button at the first kiosk, which does not send the op yet. */
 static struct op_id press(struct scene *scene, const struct clerk *clerk,
                           const struct ledger_deed *deed)
 {
@@ -96,7 +98,7 @@ static const char *outcome(struct scene *scene, struct op_id op)
     return reason_word(verdict.reason);
 }
 
-/* The button that undoes the newest entry in the list. */
+/* Returns the action of the button that undoes the newest entry on the staff page `list`. */
 static const struct ledger_deed *undo_first(struct scene *scene, const char *list, bool is_online)
 {
     struct ledger_page page = page_at(scene, &scene->li, list, is_online);
@@ -104,7 +106,7 @@ static const struct ledger_deed *undo_first(struct scene *scene, const char *lis
     return ledger_page_part(&page, "entry.undo")->deed;
 }
 
-/* Always the same person. */
+/* Makes a visitor's op at a kiosk. The visitor is always the same person. */
 static struct op_id visit(struct scene *scene, int kiosk, enum op_kind kind, const char *body)
 {
     struct op_id id = {{0}};
@@ -145,7 +147,8 @@ static void test_hand_out(void)
     CHECK_INT(world_int(hub, "SELECT count(*) FROM report_hand_out"), 0);
     CHECK(shows(page_at(&scene, &scene.li, "corrections/hand_out", true), "Undone by 李姐"));
     CHECK_STR(outcome(&scene, visit(&scene, 1, OP_HAND_OUT, ASKED)), "none");
-    /* The signature sheet keeps the line. */
+    /* The sheet that recipients of hand-outs sign still has a line for the undone one, with an
+     * amount of 0. */
     receipts_put(&(struct ledger_asker){.store = hub, .member = &scene.li.member, .now = TEST_NOW},
                  "gloves", &text);
     json_auto_t *answer = json_loads(text.data, 0, nullptr);
@@ -184,7 +187,7 @@ static void test_offline(void)
     end(&scene);
 }
 
-/* The restored hub hears of the corrections before it hears of the entries. */
+/* A hub that was restored from a backup receives the undo ops before the ops that they undo. */
 static void test_restored_hub(void)
 {
     struct scene scene;

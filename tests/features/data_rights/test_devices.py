@@ -1,4 +1,5 @@
-"""After an erasure, a resident's devices do what the manager chose and was told."""
+"""Tests that after a resident's data is erased, the resident's sensors are treated as the manager
+chose and as the page said."""
 
 import re
 

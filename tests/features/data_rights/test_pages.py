@@ -1,4 +1,5 @@
-"""A manager copies and erases what is held about a resident whose family shares her number."""
+"""Tests that a manager can copy and erase the data held about a resident whose family shares her
+phone number."""
 
 import base64
 import json
@@ -24,7 +25,7 @@ ROW = re.compile(r'<li><label class="check grow"><input type="checkbox" name="([
 
 
 def ticks(page, *words):
-    """The ticked records, or else those with any of these words."""
+    """Returns the ticked records, or, if words are given, the records that contain any of them."""
     return {name: fate for name, fate, is_ticked, said in ROW.findall(text(page))
             if (any(one in said for one in words) if words else is_ticked)}
 

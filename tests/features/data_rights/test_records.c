@@ -1,5 +1,6 @@
-/* The story of tests/system/rights has every kind of op, and gives all envelopes one phone number.
- * So a new feature's envelope is tested here without being named. */
+/* Tests the erasure of a person's records on request. The op sequence in tests/system/rights has
+ * every kind of op, and gives all envelopes of personal data one phone number, so a new feature's
+ * envelope is tested here automatically. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -108,7 +109,8 @@ static void test_other_stations(struct story *story)
     }
 }
 
-/* Chooses all records, or only those that can be erased. */
+/* Requests the erasure of the records found: all of them if `is_all`, and otherwise only those that
+ * may be erased. */
 static enum status erase(struct story *story, struct rights_found found, bool is_all)
 {
     SCOPED_BUF plan = {};
@@ -225,7 +227,8 @@ static void act(struct story *story, enum op_kind kind, const char *fields)
     CHECK_INT(story_submit(story, &row, 'h', STORY_ON_WEB).reason, REASON_NONE);
 }
 
-/* Files a repair under the name "@k", and returns the row of its op. */
+/* Files a repair request under the ticket placeholder "@k", and returns the row number of its
+ * op. */
 static int64_t file_repair(struct story *story)
 {
     struct story_row filing = {

@@ -1,4 +1,5 @@
-/* An erasure on request reaches the kiosk, and outlasts a restore. */
+/* Tests that an erasure which a resident has asked for reaches the kiosk, and outlasts a restore
+ * from a backup. */
 #include "base/scope.h"
 #include "core/store/journal/journal.h"
 #include "features/data_rights/erase.h"
@@ -13,7 +14,8 @@ struct scene {
     char db[PATH_MAX], journal[PATH_MAX], ticket[TICKET_SIZE];
 };
 
-/* The backup is older than her request. Somebody else's must stay. */
+/* Sets up a backup that is older than the resident's request. Another person's request must survive
+ * the erasure. */
 static void begin(struct scene *scene)
 {
     struct world *world = &scene->world;
@@ -106,7 +108,8 @@ static void test_a_restore(void)
     end(&scene);
 }
 
-/* The journal begins after her request, which the kiosk then sends again with its envelope. */
+/* The hub's journal begins only after the erased request was filed, so after the restore the kiosk
+ * sends that request again with its personal data. */
 static void test_a_restore_with_a_gap(void)
 {
     struct scene scene;

@@ -1,4 +1,4 @@
-/* What two editors read and get when their edits meet. */
+/* Tests what two content editors are shown, and what is published, when their edits conflict. */
 #include <stdlib.h>
 
 #include "base/scope.h"
@@ -58,7 +58,8 @@ static void test_paragraphs(struct office *office)
     CHECK(editor_reads(li, "已到期，改回去了"));
     CHECK_STR(remind(office, li), "");
 
-    /* In a draft, a clash asks about its own paragraph only. */
+    /* When a colleague has changed one paragraph that the draft changes too, the review asks about
+     * that paragraph only. */
     reword(office, li, page, 0, "李的凉亭");
     reword(office, li, page, 1, "暂停开方");
     reword(office, wang, page, 0, "王的凉亭");
@@ -68,7 +69,8 @@ static void test_paragraphs(struct office *office)
     editor_do(li, "theirs.* last week publish");
     CHECK_STR(read_page(office, page), "王的凉亭|暂停开方");
 
-    /* An end cannot know whether a reworded sentence is still its own, and says so. */
+    /* When a temporary change expires, the hub cannot tell whether to revert a sentence that was
+     * reworded since, and tells the editor so. */
     reword(office, wang, page, 1, "暂停开放");
     (void)office_publish(office, wang);
     pass_days(office, 7);
@@ -205,7 +207,8 @@ static void test_seasons(struct office *office)
     editor_do(li, "@review leftover.* leftover-take publish");
     CHECK(strstr(dump_season(office), "反映问题") != nullptr);
 
-    /* A season that has missed one change is still offered the next. */
+    /* The review offers to copy a change of tiles to a seasonal home screen, even if an earlier
+     * change was not copied to it. */
     editor_do(li, "@tiles/menu/resident/report rename =报修 review publish");
     editor_do(li, "@tiles/menu/resident tile.request>tile.book review publish");
     editor_do(li, "@tiles/menu/resident tile.request>tile.services");

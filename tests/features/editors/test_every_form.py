@@ -20,7 +20,8 @@ from system.upgrade.updating import read_content
 from system.upgrade.users import expect, read_form, submit, text
 
 EDITOR = re.compile(r"/counter/(content|settings|programmes|hours|errands|studio|screen)\b")
-# These pages make or remove a thing, or have no fields of their own.
+# The test skips these pages, because they create or remove an object, or have no fields of their
+# own.
 PASSED_OVER = re.compile(r"/(new|copy|retire|stop|import|review|records?|back|when|where|preview|"
                          r"hide|carry|add|activity|move|close|twin|key)\b")
 PUBLISH = ('data-part="publish"', 'data-part="release"')
@@ -31,7 +32,8 @@ UNRELATED = "别处的草稿"
 
 
 def list_leaves(value, path=()):
-    """Returns {path: value}. A text's Chinese has the same path with or without its English."""
+    """Flattens a JSON value into {path: value}. A Chinese text has the same path whether or not it
+    has an English translation."""
     if isinstance(value, list):
         value = {one.get("id", at) if isinstance(one, dict) else at: one
                  for at, one in enumerate(value)}
@@ -47,7 +49,7 @@ def compare(before, after):
 
 
 def find_form(page):
-    """Returns a mark of the page's form that has the most fields to fill in, or None."""
+    """Returns a string that identifies the page's form with the most fields to fill in, or None."""
     main = Page(200, None, page.body.partition(b"<main")[2].partition(b"</main")[0], True)
     forms = [form for form in main.forms if form.method == "POST" and form.typed]
     if not forms:
@@ -57,7 +59,8 @@ def find_form(page):
 
 
 def list_changes(page, mark):
-    """Returns (field, new value) for what an editor might do, texts first. None clears a tick."""
+    """Returns (field, new value) pairs for changes that an editor might make in the form, texts
+    first. None unticks a checkbox."""
     values = read_form(page, mark)[1]
     form = next(form for form in page.forms if mark[6:-1] in form.fields)
     texts, others = [], []
@@ -75,7 +78,8 @@ def list_changes(page, mark):
 
 
 def name_pattern(link):
-    """Pages with the same pattern are made by the same code."""
+    """Returns a key that groups links whose pages are made by the same code, so that only one link
+    of each group is tested."""
     path = link.split("?")[0]
     if "/programmes/" in path:
         return re.sub(r"\.[\w.-]+$", "", path) if IS_SAMPLE else path
@@ -96,8 +100,9 @@ class Editors(StageTest):
         return client.get(f"/counter/{path}?station={self.own.id}")
 
     def read(self):
-        """A station's own version of a shared form is read in the place of that form. Making one
-        also ends the station's declining of the form."""
+        """Returns the content as {path: value}, with a station's own version of a shared form in
+        the place of that form. The station's key `declines` is left out, because making such a
+        version also changes it."""
         content = read_content(self.hub)
         content["station/" + self.own.id].pop("declines", None)
         owns = {one["id"]: one["replaces"] for name, one in content.items()
@@ -110,7 +115,7 @@ class Editors(StageTest):
         return list_leaves(content)
 
     def crawl(self):
-        """Returns {link: mark} of the editor's forms."""
+        """Returns the editor's forms as {link: a string that identifies the form on that page}."""
         todo = [f"/counter/{path}?station={self.own.id}"
                 for path in ("content", "settings", "hours")]
         todo.append(f"/counter/studio/{self.own.id}/home")
@@ -136,7 +141,8 @@ class Editors(StageTest):
                {"f.title": title, "f.until": "2027-03-01", "do": "save"})
 
     def send(self, client, page, mark, change, **more):
-        """Sends the form, and again if the page has only warned."""
+        """Submits the editor's form with one changed field, and submits it again if the response
+        only warns. Returns the last response."""
         name, value = change
         attributes, values = read_form(page, mark)
         form, = (one for one in page.forms if one.action == attributes["action"].split("#")[0]
@@ -149,7 +155,8 @@ class Editors(StageTest):
         return answer
 
     def draft(self, client, page, mark, changes):
-        """Tries the changes in turn. Returns the first that the form takes, or None."""
+        """Submits the changes one by one, and returns the first that the editor accepts into a
+        publishable draft, or None."""
         while changes:
             change = changes.pop(0)
             answer = self.send(client, page, mark, change, do="publish", **{"f.look": "look"})
@@ -173,7 +180,9 @@ class Forms(Editors):
         return made, compare(base, self.read())
 
     def check_alone(self, change, live):
-        """A changed text goes wherever it is repeated, and loses its English. That is all."""
+        """Checks `live`, the content values that one published change has altered. A changed text
+        must be updated wherever it is repeated and lose its English translation, and nothing else
+        may change."""
         self.assertTrue(live, change)
         self.assertNotIn(UNRELATED, str(live))
         if str(change[1]).endswith("呀"):
@@ -181,7 +190,8 @@ class Forms(Editors):
                               if "呀" not in str(value) and path[-1] != "en"}, {}, change)
 
     def play(self, link, mark):
-        """Returns whether the form had two fields to change."""
+        """Lets two editors change different fields of one form, and checks publishing and undoing
+        their changes. Returns False if the form has fewer than two fields that can be changed."""
         base, editors = self.read(), (self.first, self.second)
         pages = [client.get(link) for client in editors]
         candidates = list_changes(pages[0], mark)
@@ -223,7 +233,9 @@ class Forms(Editors):
         forms, played = self.crawl(), []
         for client in (self.first, self.second):
             self.draft_notice(client, UNRELATED)
-        if IS_SAMPLE:  # The first form of each of the parts, and every fourth of the others.
+        # A sample run takes the first form of each part of the editor, and every fourth of the
+        # others.
+        if IS_SAMPLE:
             first = {[link for link in forms if part in link and "/quick/" not in link][0]
                      for part in PARTS}
             forms = {link: forms[link] for n, link in enumerate(forms)
@@ -239,8 +251,8 @@ class Forms(Editors):
         self.assertEqual([UNRELATED in row["edits"] for row in drafts], [True, True])
 
     def open_after_own_version(self):
-        """Returns the second editor's page of a shared form, of which the first has then published
-        the station's own version."""
+        """Opens a shared form for the second editor, lets the first editor publish the station's
+        own version of it, and returns the second editor's page."""
         self.begin()
         stations.answer_wizard(self.first, stations.POINT)
         path = "content/request/edit/praise"
@@ -276,7 +288,7 @@ class Forms(Editors):
         submit(client, self.open(client, "content/notice"), 'id="editor"',
                {"f.title": "楼道清理", "f.until": "2027-03-01", "do": "publish"})
         review = submit(client, client.get(studio + "when/first"), 'data-part="tomorrow"')
-        self.open(client, "content")  # Another tab does not change what this one publishes.
+        self.open(client, "content")  # Opening another tab must not change what this tab publishes.
         self.publish(client, review)
         self.assertIn("楼道清理", self.read().values())
         review = submit(client, self.open(client, "content/notice"), "/notice/retire/")
@@ -295,10 +307,11 @@ def drop_clock(texts):
 
 
 class Previews(Editors):
-    begins = datetime.datetime(2027, 1, 11, 10, tzinfo=BEIJING)  # the day before the legal advice
+    # the day before the legal advice session
+    begins = datetime.datetime(2027, 1, 11, 10, tzinfo=BEIJING)
 
     def read_card(self, page):
-        """Returns the texts of each of the card's pages, in Chinese and the usual size."""
+        """Returns the texts of each page in the preview card, in Chinese and the usual size."""
         if follow := re.search(r'class="preview-card"[^>]* data-follow="([^"]*)"', text(page)):
             page = submit(self.first, page, 'id="editor"', action=html.unescape(follow[1]))
         texts = re.search(r'(?s)id="preview-texts-0">(.*?)</details>', text(page))
@@ -314,7 +327,8 @@ class Previews(Editors):
         return drop_clock(" / ".join(texts))
 
     def walk(self, kiosk, wanted, depth):
-        """Taps each thing that has a wanted name, and looks for more behind tiles and lists."""
+        """Taps each kiosk button whose name begins with one in `wanted`, and looks for more behind
+        tiles and lists."""
         for _ in range(3):
             tree = kiosk.settled()
             for node in tree.nodes:

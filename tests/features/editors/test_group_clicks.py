@@ -68,7 +68,7 @@ class GroupClicks(PageTest):
         self.assertRegex(browser.text(), f"为老服务\\s+{names[0]}\n.*\\s+{names[2]}")
 
     def change_it(self, browser):
-        """A name that is too long loses no tick."""
+        """A name that is rejected as too long must not clear the ticked boxes."""
         browser.follow("[data-part=holds]")
         browser.click("[value^='request.']")
         browser.run("zh.value = '一二三四五六七八九'")

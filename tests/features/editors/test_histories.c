@@ -1,5 +1,6 @@
-/* A manager at the hub and an officer at a kiosk that is often offline publish, schedule, translate
- * and take back. The model keeps a stack of words for each text, and shares no code with the merge.
+/* A randomised test of content editing: a manager at the hub and a community worker at a kiosk that
+ * is often offline publish, schedule, translate and undo. The reference model keeps a stack of
+ * versions for each text, and shares no code with the product's merge. Usage:
  * test_editors_histories [SEED [COUNT]] */
 #include <inttypes.h>
 #include <stdlib.h>
@@ -17,7 +18,8 @@ constexpr int STEPS = 50;
 constexpr int SLOTS = 11;
 constexpr int FACE_SLOTS = 5;
 
-/* A text that the editors change. A kiosk shows its own edits of the first FACE_SLOTS at once. */
+/* The texts that the editors change. A kiosk shows its own edits of the first FACE_SLOTS of them at
+ * once, without waiting for the hub. */
 static const struct slot {
     const char *object, *list, *id_key, *id, *key;
 } slots[SLOTS] = {
@@ -36,11 +38,12 @@ static const struct slot {
 
 enum stage { UNSENT, PLANNED, IN_FORCE, ENDED };
 
-/* Publication n writes the word "wn". Number 0 is the content at the beginning. */
+/* One publication in the model. Publication n writes the word "wn" into the texts that it changes.
+ * Number 0 stands for the initial content. */
 struct entry {
     enum stage stage;
     instant at, starts_at, ends_at;
-    int began; /* counts the starts */
+    int began; /* the order in which the publications came into force */
     int base[SLOTS];
     bool sets[SLOTS];
     bool adds_paragraph, is_private, is_reported, is_from_home;
@@ -94,7 +97,8 @@ static void turn(struct history *h, int number, enum stage to, bool is_scheduled
         h->is_private |= one->is_private;
     }
     one->stage = to;
-    /* Later plans were made in the knowledge of this schedule. */
+    /* Later scheduled publications were drafted knowing that this one would start or end, so what
+     * it changes becomes part of the base that their edits are compared with. */
     for (int i = number + 1; is_scheduled && i < h->n; i++) {
         for (int s = 0; h->all[i].stage == PLANNED && s < SLOTS; s++) {
             h->all[i].base[s] = shown(h, s) != before[s] ? shown(h, s) : h->all[i].base[s];
@@ -142,7 +146,7 @@ static void write_word(json_t *copy, int slot, int number, char english)
                                   "en", json_sprintf("%c%d", english, number)));
 }
 
-/* Takes both copies. */
+/* Sends the edits between two copies of the content, and takes ownership of both. */
 static void send_edits(struct history *h, const struct entry *one, json_t *before, json_t *after)
 {
     json_t *edits = edits_between(mechanisms, before, after);
@@ -160,7 +164,8 @@ static const char *name_of(struct history *h, const char *prefix, int number)
     return arena_printf(&h->office.arena, "%s%d", prefix, number);
 }
 
-/* Each publication also adds a notice, which never clashes. */
+/* Makes a random publication by `author`. It also adds a notice, so it always has one edit that
+ * conflicts with nothing. */
 static void publish(struct history *h, struct editor *author)
 {
     struct world *world = &h->office.world;
@@ -205,7 +210,8 @@ static void publish(struct history *h, struct editor *author)
     }
 }
 
-/* The manager renames a tile on today's home screen, whatever plans that spoils. */
+/* The manager renames a tile on today's home screen, even if that conflicts with planned
+ * publications. */
 static void rename_on_home(struct history *h)
 {
     struct editor *head = &h->office.head;
@@ -296,7 +302,9 @@ static void compare(struct history *h, const enum stage *earlier)
                 check_fail("publication %d in stage %d has the leftovers %s", i, one->stage,
                            record.leftovers);
             }
-            /* The end of another publication on the same day may have done the rest. */
+            /* An ended publication that could not be fully reverted may still need no attention
+             * from staff, because another one that ended on the same day may have reverted the
+             * rest. */
             CHECK(record.needs_attention || !one->is_reported || one->stage == ENDED);
             CHECK(!record.needs_attention ||
                   studio_reminder(hub, &one->author->clerk->member, "demo", LANG_ZH,

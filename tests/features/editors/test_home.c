@@ -1,5 +1,5 @@
-/* Changes on the home screen in force, and the tiles and posters of events that are over. Today is
- * Tuesday, 24 November 2026. */
+/* Tests editing the home screen that kiosks currently show, and the tiles and posters of events
+ * that are over. Today is Tuesday, 24 November 2026. */
 #include <string.h>
 
 #include "base/str.h"
@@ -29,7 +29,8 @@ static void test_changes_wait_for_one_button(struct office *office)
     CHECK(str_starts(list_tiles(office), "report book services request community about"));
     CHECK_STR(station_name(&office->world, AT_HUB, "demo", "report"), "有事找社区");
 
-    /* The season's draft still waits, and a take-back brings nothing into a draft. */
+    /* Undo the publication. The separate draft of a seasonal home screen must still be unpublished,
+     * and the undoing must add nothing to any draft. */
     editor_do(head, "back");
     CHECK_STR(list_tiles(office), USUAL);
     CHECK(!editor_can(head, "release"));
@@ -61,7 +62,8 @@ static void test_tiles_are_moved(struct office *office)
     CHECK_STR(list_tiles(office), USUAL);
 }
 
-/* The new name of the tile `rooms` is planned for tomorrow. */
+/* A publication scheduled for tomorrow renames the tile `rooms`, so renaming it today shows a
+ * warning before it is published. */
 static void test_a_warning_comes_first(struct office *office)
 {
     struct editor *officer = &office->officer;
@@ -211,7 +213,8 @@ static void test_dates_replace_words_for_days(struct office *office)
     }
 }
 
-/* Today is 21 December. The officer takes the offer only on the next day. */
+/* The editor offers to replace a relative day in a notice, such as 后天 (the day after tomorrow),
+ * with its date. Today is 21 December, and the officer accepts that offer only on the next day. */
 static void test_a_notice_stays_true(struct office *office)
 {
     struct editor *officer = &office->officer;
@@ -234,7 +237,7 @@ static void test_a_notice_stays_true(struct office *office)
     CHECK(editor_can(officer, "publish") && !editor_can(officer, "dates.*"));
 }
 
-/* She corrects yesterday's notice, whose last day is today. */
+/* The officer corrects yesterday's notice, whose last day is today. */
 static void test_a_correction_counts_from_today(struct office *office)
 {
     struct editor *officer = &office->officer;
@@ -247,7 +250,7 @@ static void test_a_correction_counts_from_today(struct office *office)
     editor_do(officer,
               arena_printf(&office->arena, "@key/notice/%s/_/title =改到明天停电 review", id));
     CHECK(editor_reads(officer, "改到12月24日停电"));
-    /* The review's last day is the notice's own. */
+    /* The last day that is chosen in the review is the notice's own last day. */
     editor_do(officer, "dates.* last day.2026-12-23");
     CHECK(editor_reads(officer, "公告里写着12月24日，可是过了12月23日它就撤下了"));
     editor_do(officer, "last day.2026-12-31");

@@ -75,7 +75,8 @@ class HomeClicks(PageTest):
         self.look(browser, "review")
 
     def check_picture(self, browser, kiosk):
-        """The picture has the change and fits the window, and the kiosk is as it was."""
+        """Checks that the preview shows the change and fits the window, and that the kiosk is still
+        unchanged."""
         texts = browser.value("document.querySelector('#preview-texts-0').textContent")
         self.assertEqual(("意见建议" in texts, "反映问题" in texts), (True, False))
         self.assertIn("menu.report", kiosk.tree().ids("menu."))
@@ -117,7 +118,8 @@ class HomeClicks(PageTest):
         self.assertTrue(browser.value(
             "document.querySelector('[value=post]').getBoundingClientRect().bottom <= innerHeight"))
         browser.follow("#editor [value=post]")
-        browser.follow("[data-part=publish]")  # She declines the offer of a date.
+        # Publish without accepting the offer to replace 后天 (the day after tomorrow) with a date.
+        browser.follow("[data-part=publish]")
         kiosk.wait(lambda tree: "后天上午停水" in tree.text(), "the notice")
         browser.wait_for(".notice.good")
         self.assertNotIn("挪到", browser.text())

@@ -1,5 +1,6 @@
-/* A kiosk has one draft for all pages of its editor. Only its review publishes that draft, after
- * listing all of it, and the drafts that the same member has in a browser stay where they are. */
+/* Tests that a kiosk has one draft for all pages of its content editor. Only the review page
+ * publishes that draft, after listing all of it, and the drafts that the same staff member has in a
+ * browser are not affected. */
 #include <string.h>
 
 #include "base/str.h"
@@ -11,7 +12,8 @@
 constexpr int KIOSK = 0;
 constexpr int TOUCHES_MOST = 2000;
 
-/* Returns whether a touch of this sort is new. Parts whose ids differ after a dot are alike. */
+/* Returns whether no control of this sort has been touched yet on this sort of editor page, and
+ * records it in `tried`. Controls whose ids differ only after a dot count as one sort. */
 static bool is_new_sort(json_t *tried, const char *path, const char *id, struct arena *arena)
 {
     const char *sort =
@@ -21,7 +23,9 @@ static bool is_new_sort(json_t *tried, const char *path, const char *id, struct 
     return is_new;
 }
 
-/* Touches the part in a studio of its own, whose draft is never stored. */
+/* Touches the control `id` of the editor page `path` in a separate editor session, whose draft is
+ * never stored. Checks that only the review's button publishes, and adds a newly reached page to
+ * `paths`. */
 static void touch(const struct editor *at, const char *path, const char *id, json_t *paths)
 {
     struct editor trial;
@@ -83,7 +87,7 @@ int main(void)
     static struct office office;
     struct editor kiosk;
     office_open(&office);
-    /* The first draft has the key "", as a kiosk's draft and those of release 0.8 have. */
+    /* The first draft has the key "", like a kiosk's draft and the drafts of release 0.8. */
     editor_do(&office.head, "@list/notice new =网页旧草稿 week &home tile.rooms name =网页改的");
     station_settle(&office.world);
     editor_open(&kiosk, &office.world, office.head.clerk, KIOSK);

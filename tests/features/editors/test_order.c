@@ -1,5 +1,6 @@
-/* Two editors change different tiles, paragraphs or questions of one version. Either order gives
- * the same content, and undoing one leaves the other. test_editors_order [SEED [COUNT]] */
+/* Tests two editors who change different tiles, paragraphs or questions of the same version of the
+ * content. Publishing in either order must give the same content, and undoing one change must leave
+ * the other. Usage: test_editors_order [SEED [COUNT]] */
 #include <inttypes.h>
 
 #include "base/str.h"
@@ -75,7 +76,8 @@ static void check_sizes(const struct list *list, const json_t *copy)
     }
 }
 
-/* Returns whether the two edits were independent. */
+/* Makes two random edits of one list and applies them in both orders. Returns whether they were
+ * free of conflicts. */
 static bool try_pair(struct rng *rng)
 {
     const struct list *list = &lists[rng_range(rng, 0, 3)];
@@ -91,7 +93,8 @@ static bool try_pair(struct rng *rng)
         actions[i] = (enum action)rng_range(rng, REWORD, MOVE);
         alone[i] = change(list, base, actions[i], at[i], to);
         edits[i] = edits_between(mechanisms, base, alone[i]);
-        /* A swap with the neighbour moves that entry too. */
+        /* The bit set of the list entries that the edit moves. Moving an entry by one place moves
+         * its neighbour too. */
         moved[i] = actions[i] != MOVE
                        ? 0
                        : 1U << at[i] | (unsigned)(to + 1 == at[i] || at[i] + 1 == to) << to;
@@ -102,10 +105,11 @@ static bool try_pair(struct rng *rng)
         fits = apply(both[i], edits[1 - i]) && fits;
     }
     CHECK(fits || (moved[0] & moved[1]) != 0);
-    /* Without a clash, neither move is lost. */
+    /* If the two edits both move entries and do not conflict, neither move may be lost. */
     CHECK(!fits || moved[0] == 0 || moved[1] == 0 || json_equal(alone[0], alone[1]) ||
           json_equal(alone[0], base) || !json_equal(both[0], alone[1]));
-    /* The editor that removes a large tile leaves one fewer. */
+    /* Moving and removing tiles may give different sizes in the two orders, because removing a
+     * large tile leaves one fewer. */
     bool is_resized = str_equal(list->key, "items") && actions[0] + actions[1] == MOVE + REMOVE;
     for (size_t i = 0; fits && i < json_array_size(entries_of(list, both[0])); i++) {
         CHECK_STR(json_word(json_array_get(entries_of(list, both[0]), i), list->text_key),
@@ -128,8 +132,8 @@ static bool try_pair(struct rng *rng)
     return fits;
 }
 
-/* A colleague moves a tile that was moved before. Undoing the first move changes nothing, and
- * reports a clash unless the tile is back already. */
+/* A tile is moved from `from` to `via`, and a colleague moves it on to `to`. Undoing the first move
+ * must change nothing, and report a conflict unless the tile is back at `from`. */
 static void try_undo_under_a_move(size_t from, size_t via, size_t to)
 {
     const struct list *list = &lists[0];

@@ -59,7 +59,7 @@ class Station(Editors):
 
 class EveryForm(Station):
     def read_pixels(self):
-        """Returns the home screen without the rows of its clock."""
+        """Returns the pixels of the home screen, without the rows that hold its clock."""
         tree = self.kiosk.wait_revision()
         self.assertTrue(tree.ids("menu."), tree)
         clock = next(node for node in tree.nodes if re.search(r"\d\d:\d\d", node.name))
@@ -76,7 +76,8 @@ class EveryForm(Station):
         content = read_content(self.hub)
         changed = {name for name in content.keys() | self.content.keys()
                    if content.get(name) != self.content.get(name)}
-        before, self.content = self.content, content  # One fault fails only one case.
+        # Compare the next case with this content, so that one fault fails only one case.
+        before, self.content = self.content, content
         self.assertEqual({name: content.get(name) for name in changed},
                          {name: before.get(name) for name in changed})
         self.assertTrue(self.read_pixels() == self.pixels, "the home screen has changed")
@@ -96,7 +97,8 @@ class EveryForm(Station):
     def try_forms(self):
         tried, unchanged = 0, []
         forms = self.crawl()
-        # The hundreds of entries of the search's vocabulary share one form.
+        # The hundreds of entries of the search's vocabulary share one form, so only three are
+        # tried.
         repeats = [link for link in forms if "/subject/edit/" in link][3:]
         for link in [link for link in forms if link not in repeats][::EVERY_NTH]:
             mark = forms[link]
@@ -145,7 +147,8 @@ class Cases(Station):
         self.assertIn("equal to the live tables", self.hub.ctl("rebuild"))
 
     def record_as_the_last_release(self):
-        """Release 0.9 stated a move in the listed order, which has a large tile last."""
+        """Rewrites the stored tile moves as release 0.9 recorded them: by the order in which the
+        content lists the tiles, which has a large tile last, and not by the order shown."""
         self.hub.stop()
         for row in self.hub.rows("SELECT op, edits FROM publication WHERE edits LIKE '%is_shown%'"):
             edits = json.loads(row["edits"])
@@ -168,7 +171,8 @@ class Cases(Station):
         self.assertEqual(read_content(self.hub), content)
 
     def test_two_moves_as_the_last_release_recorded_them(self):
-        """The upgrade comes before both ends, or after the first has rewritten the other."""
+        """Two temporary tile moves are ended. The upgrade comes either before both end, or after
+        ending the first has rewritten the stored edits of the second."""
         self.begin()
         tiles = self.list_tiles(self.first)
         for first, second, upgrade_after in (((5, "forward"), (6, "front"), 0),
@@ -205,7 +209,8 @@ class Cases(Station):
         self.assertEqual(read_content(self.hub), content)
 
     def a_drafted_move_outlasts_a_colleagues_change(self):
-        """The menu still lists a large tile last, and her move makes a small one large."""
+        """The menu still lists a large tile last, and the second editor's move makes a small tile
+        large."""
         self.move(self.second, self.usual[2], "forward")
         one = self.publish(self.first, self.move(self.first, self.usual[4], "delete"))
         two = self.publish(self.second, self.open_tile(self.second, ""))

@@ -1,5 +1,6 @@
-/* Each warning of the review that says what visitors will see or get is held against the kiosk's
- * screens. A row provokes the warning at the hub, publishes the draft and then visits the kiosk. */
+/* Checks each warning of the editor's review about what visitors will see or get against the
+ * kiosk's real screens. Each test case provokes a warning at the hub, publishes the draft and then
+ * visits the kiosk. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -162,7 +163,7 @@ struct scene {
     struct member head;
     struct studio *studio;
     struct arena arena;
-    struct buf warnings; /* of the forms that were saved */
+    struct buf warnings; /* the warnings of the forms that were saved */
     char qr[QR_TEXT_MAX + 1];
 };
 
@@ -230,7 +231,8 @@ static bool set_object(struct scene *scene, const char *text)
     return result.is_step;
 }
 
-/* Whether the text has the message, with anything in place of its arguments. */
+/* Returns whether `text` contains the message template, with anything in place of its placeholders
+ * such as {1}. */
 static bool has_message(struct scene *scene, const char *text, const char *message)
 {
     while (text != nullptr && *message != '\0') {

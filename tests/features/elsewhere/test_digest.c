@@ -15,7 +15,7 @@ static instant january(int day, int hour)
                           hour * HOUR_S);
 }
 
-/* The members are JSON with single quotes. */
+/* Appends a content object to `objects`. `members` are its further JSON members, with ' for ". */
 static void add(json_t *objects, const char *kind, const char *id, const char *members)
 {
     SCOPED_ARENA arena = {};
@@ -27,7 +27,8 @@ static void add(json_t *objects, const char *kind, const char *id, const char *m
     CHECK_INT(json_array_append_new(objects, json_loads(text, 0, nullptr)), 0);
 }
 
-/* The stations are s0, s1 and so on, and each has a toilet. `own` has further members of s0. */
+/* Returns content with n stations s0, s1 and so on, each with a toilet. `own` holds further JSON
+ * members of s0. */
 static json_t *make_stations(int n, const char *own, struct arena *arena)
 {
     json_t *objects = json_array();
@@ -41,7 +42,7 @@ static json_t *make_stations(int n, const char *own, struct arena *arena)
     return objects;
 }
 
-/* Takes the objects over. */
+/* Returns the neighbours' offers for the station s0, and takes ownership of `objects`. */
 static struct elsewhere list_offers(json_t *objects, struct arena *arena)
 {
     struct catalogue catalogue = {};
@@ -113,7 +114,8 @@ static void test_a_digest_ages(void)
     }
 }
 
-/* Returns the note of the offer's row, as a kiosk shows it at `now`. */
+/* Returns the note that a kiosk shows at `now` in the row of the neighbouring station's offer with
+ * this id. */
 static const char *read_note(struct elsewhere offers, instant now, const char *id,
                              struct arena *arena)
 {

@@ -6,8 +6,8 @@ yizhan_long_tests(test_alarm_presses)
 yizhan_test(test_life SOURCES test_life.c life_scene.c ../escalation/stage.c LINKS store_fixture)
 yizhan_long_tests(test_life)
 
-# The table runs on the example's content, and on that of each release, which tests/system/upgrade
-# unpacks.
+# The table of emergency cases runs on the example's content, and on each release's content, which
+# tests/system/upgrade unpacks.
 function(life_table name content stride)
   add_test(NAME ${name} COMMAND ${YIZHAN_OPTIMISED}/test_life ${content} ${stride}
     WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})

@@ -62,7 +62,8 @@ static bool publish(struct scene *scene, json_t *objects)
     return submit(HUB(scene), NOW(scene), OP_PUBLISH, text).code == VERDICT_ACCEPTED;
 }
 
-/* The forms that the cases use, as that release has them. */
+/* Adds the forms that the test cases use to the scene's content, reading them from one release's
+ * content directory `dir`. */
 static void add_release(struct scene *scene, const char *dir)
 {
     SCOPED_ARENA arena = {};
@@ -81,8 +82,9 @@ static void add_release(struct scene *scene, const char *dir)
     }
 }
 
-/* Before release 110ee341 the example had no quicker urgency for somebody who is trapped. A station
- * of that time has shortened the promise, and has none of the later keys. */
+/* Before release 110ee341 the example's flood form had no quicker urgency for somebody who is
+ * trapped. This imitates a station of that time, which has shortened the time limit of the first
+ * urgency and has none of the content keys that were added later. */
 static void shorten_promise(struct scene *scene)
 {
     json_t *first =
@@ -113,7 +115,7 @@ void scene_start(struct scene *scene, const char *content_dir)
               VERDICT_ACCEPTED);
     stage_add_channel(stage, "robot", MESSAGING_WECOM, "demo");
     stage_add_channel(stage, "hook", MESSAGING_WEBHOOK, "demo");
-    /* At night it makes one call to a phone, and only a new alarm may use that. */
+    /* Tencent allows one call to a phone each night, and only a new alarm may use it. */
     stage_add_channel(stage, "phones", MESSAGING_TENCENT, "demo");
     stage_set_phone(stage, "head", HEAD_MOBILE);
     stage_leap(stage, 0, 23);
@@ -169,7 +171,7 @@ void scene_reset(struct scene *scene)
     }
     scene->is_content_changed = false;
     stage_sync(stage);
-    /* The provider counts its calls over a day and a minute. */
+    /* Skip a whole day, because the provider limits its calls by the day and by the minute. */
     stage->world.clock.wall += DAY_S;
     stage->world.clock.mono_ms += DAY_S * 1000LL;
     stage_leap(stage, (int)(day_of_instant(NOW(scene)) - day_of_instant(TEST_NOW)) + 1, 23);
@@ -217,7 +219,8 @@ static bool at_kiosk(struct scene *scene)
     return file_at_kiosk(scene, "flood", scene->rescue);
 }
 
-/* It sends the same op, but raises no alarm and says nothing of one in its verdict. */
+/* Reports a danger as an older kiosk would: it sends the same op, but raises no alarm itself and
+ * mentions none in its verdict. */
 static bool at_older_kiosk(struct scene *scene)
 {
     at_kiosk(scene);
@@ -382,7 +385,8 @@ static bool merge(struct scene *scene, bool is_duplicate)
     const json_t *urgencies =
         json_object_get(find_request(scene->objects, scene->kind), "urgencies");
     const json_t *last = json_array_get(urgencies, json_array_size(urgencies) - 1);
-    /* Where the form has no other urgency, a sensor's task stands for a report without danger. */
+    /* File a second request that reports no danger, to merge with. It is marked as coming from a
+     * sensor, so that it counts as such even if the form has only one urgency. */
     scene_file(scene, scene->kind, row_text(last, "id"), ",\"via\":\"sensor\"", plain);
     snprintf(members, sizeof members, ",\"by\":\"head\",\"into\":\"%s\"",
              is_duplicate ? plain : scene->ticket);
@@ -453,7 +457,8 @@ static bool take_and_lose(struct scene *scene)
            say(scene, OP_TRANSFER, scene->lead, ",\"by\":\"boss\",\"note\":\"N\",\"to\":\"liu\"");
 }
 
-/* The ladder has followed her taking by then. */
+/* Takes the request and then hands it over. The sync in between lets the escalation react to the
+ * taking. */
 static bool take_and_hand_over(struct scene *scene)
 {
     CHECK(take(scene));
@@ -489,7 +494,8 @@ static bool withdraw(struct scene *scene)
     return say(scene, OP_WITHDRAW, scene->ticket, "");
 }
 
-/* The page for erasure asks this first, and erases nothing that is held. */
+/* Returns whether erasing the request is blocked by its open alarm. The page for erasure makes the
+ * same check before it erases anything. */
 static bool try_to_erase(struct scene *scene)
 {
     int64_t op = db_int(store_db(HUB(scene)), 0, "SELECT op FROM request WHERE ticket = ?1", "s",
@@ -497,7 +503,8 @@ static bool try_to_erase(struct scene *scene)
     return rights_fate_find(HUB(scene), op, "", NOW(scene), nullptr) == FATE_ALERT;
 }
 
-/* `changes` is JSON whose members replace those of the request's kind. */
+/* Publishes a changed version of the request's form: the members of the JSON object `changes`
+ * replace its own. Returns whether the hub accepted it. */
 static bool change_kind(struct scene *scene, const char *changes)
 {
     json_auto_t *objects = json_deep_copy(scene->objects);

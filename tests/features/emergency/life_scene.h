@@ -1,5 +1,6 @@
-/* The stage of the ladder's tests with the forms and sensors of a real content directory, the ways
- * to report a danger there, and the moves that can follow. */
+/* Extends the fixture of the escalation tests (stage.h) with the forms and sensors of a real
+ * content directory. It lists the ways to report a danger there, and the actions (moves) that can
+ * follow a report. */
 #ifndef FEATURES_EMERGENCY_LIFE_SCENE_H
 #define FEATURES_EMERGENCY_LIFE_SCENE_H
 
@@ -9,38 +10,42 @@
 
 struct scene {
     struct stage stage;
-    json_t *objects; /* the content as it is published between two cases */
+    json_t *objects; /* the content that is published again after each test case */
     int64_t revision;
     bool is_content_changed;
     uint32_t tickets;
     struct clerk warden;
-    char rescue[CONTENT_ID_SIZE]; /* the flood's urgency for somebody who is trapped */
+    /* the id of the flood form's urgency for somebody who is trapped */
+    char rescue[CONTENT_ID_SIZE];
 
-    /* The case that is being played. */
+    /* The fields below describe the test case that is being played. */
     char ticket[TICKET_SIZE]; /* "" if no request has raised the alarm */
-    char lead[TICKET_SIZE];   /* the request that staff work on */
+    /* the ticket number of the request that staff work on; after a merge, that of the request which
+     * was kept */
+    char lead[TICKET_SIZE];
     const char *kind;
     char alarm[ALARM_ID_SIZE];
 };
 
 struct way {
     const char *name;
-    /* Makes the report and sends nothing. False: this content has no such form. */
+    /* Makes the report without syncing. Returns false if this content has no such form. */
     bool (*report)(struct scene *scene);
     bool is_request, is_at_kiosk, is_discreet;
 };
 
 enum outcome {
-    RINGS,    /* as if nothing had been done */
-    HIDDEN,   /* the same, but kiosks fall silent */
-    FOLLOWED, /* Somebody is going, and it rings again unless she arrives. */
-    THERE,    /* Somebody has arrived, and it is open. */
+    RINGS,  /* The alarm rings as if nothing had been done. */
+    HIDDEN, /* The alarm still calls staff, but kiosks fall silent. */
+    /* A responder is on the way, and the alarm rings again unless the responder arrives. */
+    FOLLOWED,
+    THERE, /* A responder has arrived, and the alarm is still open. */
     OVER,
 };
 
 struct move {
     const char *name;
-    /* False: the rules refuse it. */
+    /* Performs the move. Returns false if the rules refuse it. */
     bool (*make)(struct scene *scene);
     enum outcome outcome;
     bool needs_request;
@@ -54,7 +59,8 @@ void scene_start(struct scene *scene, const char *content_dir);
 void scene_stop(struct scene *scene);
 /* Ends everything that is open, restores the content, and goes on to 23:00 of the next day. */
 void scene_reset(struct scene *scene);
-/* A resident's phone files a request at the hub. `more` are further members of the body. */
+/* Files a request at the hub as from a resident's phone. `more` holds further JSON members of the
+ * op's body. */
 void scene_file(struct scene *scene, const char *kind, const char *urgency, const char *more,
                 char ticket[TICKET_SIZE]);
 

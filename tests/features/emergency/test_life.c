@@ -1,5 +1,6 @@
-/* Every way to report a danger to life, crossed with every move that can follow, is held to the
- * rules of an SOS. The SOS is the first way, so the rules are those that it really has. */
+/* Tests every way to report a danger to life, combined with every action that can follow, against
+ * the rules of an SOS. The SOS itself is the first way, which proves that these are its real
+ * rules. */
 #include "base/scope.h"
 #include "base/str.h"
 #include "core/content/catalogue/inferred.h"
@@ -79,7 +80,9 @@ static bool does_request_tell(struct scene *scene)
 static void hold_report(struct play *play)
 {
     struct scene *scene = play->scene;
-    if (play->way->is_at_kiosk) { /* The hub has not heard of it yet. */
+    /* A kiosk must sound the alarm for its own report before it has synced, unless the report is
+     * confidential. */
+    if (play->way->is_at_kiosk) {
         HOLD(play, count_sounding(KIOSK(scene)) == !play->is_discreet);
     }
     stage_sync(&scene->stage);
@@ -91,7 +94,7 @@ static void hold_report(struct play *play)
     CHECK(str_copy(scene->lead, sizeof scene->lead, scene->ticket));
     HOLD(play, count_sounding(KIOSK(scene)) == !play->is_discreet);
     struct alarm alarm = read_alarm(scene);
-    if (play->way->is_request) { /* No form of the scene gives a place. */
+    if (play->way->is_request) { /* None of the test's forms asks for a place. */
         bool is_of_warden = str_equal(alarm.raised_by, "warden");
         HOLD(play, alarm_has_place(&alarm, store_catalogue(HUB(scene))) == is_of_warden);
         HOLD(play, !is_of_warden || stage_has_said(&scene->stage, alarm.where[LANG_ZH]));
@@ -151,7 +154,8 @@ static void hold_over(struct play *play)
     HOLD(play, count(scene, "robot ") + count(scene, "call ") == 0);
 }
 
-/* Returns whether the content has this way. */
+/* Plays one way of reporting a danger followed by one action, and checks the alarm. Returns false
+ * if the content has no form for that way. */
 static bool play_case(struct play *play)
 {
     struct scene *scene = play->scene;
@@ -162,7 +166,8 @@ static bool play_case(struct play *play)
     }
     hold_report(play);
     stage_clear(&scene->stage);
-    /* Confidential requests are neither merged nor passed on, and get no kind that shows more. */
+    /* The action may be refused only for a confidential request, which is never merged, passed on,
+     * or moved to a form that reveals more. */
     bool is_made = play->move->make(scene);
     HOLD(play, is_made || (play->is_discreet && outcome <= HIDDEN));
     play->is_discreet = play->is_discreet || outcome == HIDDEN;
@@ -184,8 +189,9 @@ static bool play_case(struct play *play)
     return true;
 }
 
-/* With a stride of n, each way meets every n-th move, and the next way meets the next ones. The
- * stage's end checks that a rebuild gives the same tables. */
+/* Combines the ways to report a danger with the actions (moves) that can follow. With a stride of
+ * n, each way gets every n-th move, shifted by one from the way before. Stopping the scene checks
+ * that rebuilding the tables from the op log gives the same rows. */
 static void test_table(const char *content, size_t stride)
 {
     static struct scene scene;
@@ -235,7 +241,8 @@ static void test_only_further_public_reports_spare_the_reserve(struct scene *sce
     CHECK(stage_has_said(&scene->stage, "119"));
 }
 
-/* The restored copy knows nothing of the report, and the kiosk sends it again. */
+/* The hub is restored from a backup that is older than a report of danger, and the kiosk sends the
+ * report again. */
 static void test_a_report_after_the_copy(struct scene *scene)
 {
     char ticket[TICKET_SIZE];
@@ -256,7 +263,8 @@ static void test_a_report_after_the_copy(struct scene *scene)
 #define BY(member) ",\"by\":\"" member "\",\"note\":\"N\""
 #define BY_SYSTEM BY("12345 (API)") ",\"via\":\"api\""
 
-/* Afterwards the stage has only the messages that this move has caused. */
+/* Makes an op on the ticket at the hub. Afterwards the test's record of sent messages holds only
+ * those that this op has caused. */
 static void move(struct scene *scene, enum op_kind kind, const char *ticket, const char *members)
 {
     stage_sync(&scene->stage);
@@ -311,7 +319,8 @@ static void test_the_taker_reads_the_contact(struct scene *scene)
     CHECK(!may_read(scene, &li.member, ticket));
     answer(scene, OP_ALARM_TAKE, ticket, "li");
     CHECK(may_read(scene, &li.member, ticket));
-    /* The request was never hers, so she is still going. */
+    /* Li took only the alarm and never the request, so transferring the request does not make the
+     * alarm ring again. */
     move(scene, OP_TRANSFER, ticket, BY("head") ",\"to\":\"liu\"");
     CHECK_INT(count_sounding(KIOSK(scene)), 0);
     move(scene, OP_TAKE, ticket, BY("liu"));
@@ -355,7 +364,7 @@ static void test_a_false_alarm_is_not_reopened(struct scene *scene)
     }
 }
 
-/* It leaves what an earlier release would have left of this report. */
+/* Files a report, and leaves only the rows that an earlier release would have made for it. */
 static void file_before_upgrade(struct scene *scene, const char *kind, const char *urgency,
                                 char ticket[TICKET_SIZE])
 {
@@ -391,7 +400,8 @@ static void test_dangers_of_an_earlier_release(struct scene *scene)
 
 /* ---- content without the keys ---- */
 
-/* It is promised within two hours, and has neither a warning nor the key `arrival`. */
+/* A request whose time limit is two hours must call staff at night, even if its form has neither a
+ * warning nor the key `arrival`. */
 static void test_a_promise_at_night_calls_staff(const char *content)
 {
     static struct scene scene;
@@ -491,7 +501,7 @@ static void test_a_message_names_a_public_building(struct scene *scene)
     CHECK(stage_has_said(&scene->stage, alarm.where[LANG_ZH]));
 }
 
-/* The arguments are a content directory and the stride. */
+/* The optional arguments are a content directory and a stride for test_table. */
 int main(int argc, char **argv)
 {
     static struct scene scene;

@@ -1,4 +1,5 @@
-/* A shared text names each station's own number for texts to the police. */
+/* Tests that a text shared by all stations shows each station's own phone number for text messages
+ * to the police. */
 #include "base/scope.h"
 #include "features/emergency/police_text.h"
 #include "support/check.h"

@@ -1,4 +1,5 @@
-/* Repeated presses of 叫值班员: one emergency stays one alarm, and no press is swallowed. */
+/* Tests repeated presses of 叫值班员 (call the staff on duty): one emergency stays one alarm, and
+ * no press is lost. */
 #include <stdio.h>
 #include <stdlib.h>
 
@@ -36,7 +37,8 @@ static void end(struct scene *s)
     world_stop(&s->world);
 }
 
-/* Each op is made a second after the last. `clerk` is NULL for a visitor. */
+/* Makes an op at the kiosk, a second after the last one, and returns its id. `clerk` is NULL for a
+ * visitor. */
 static struct id make(struct scene *s, struct test_kiosk *kiosk, const struct clerk *clerk,
                       enum op_kind kind, const char *body)
 {
@@ -102,7 +104,8 @@ static void pass_minutes(struct scene *s, int minutes)
     world_hub_time(&s->world);
 }
 
-/* More ops than a request holds, so that a press overtakes what comes after them. */
+/* Queues more ops at the kiosk than one sync request holds, so that a later press of the alarm
+ * button has to overtake some of them. */
 static void add_backlog(struct scene *s)
 {
     char ticket[TICKET_SIZE];
@@ -123,7 +126,8 @@ static int64_t count_ringing(struct store *store)
     return world_int(store, "SELECT count(*) FROM alarm WHERE closed_at = 0 AND taken_at = 0");
 }
 
-/* After a sync, every node has the press in that alarm, and this many alarms ring. */
+/* Syncs, and checks at the hub and both kiosks that the button press `id` belongs to `alarm`, and
+ * that this many alarms are ringing. */
 static void check_everywhere(struct scene *s, struct id id, struct id alarm, int ringing)
 {
     world_settle(&s->world);
@@ -167,7 +171,8 @@ static void test_calling_off_the_first_leaves_the_second(void)
     end(&s);
 }
 
-/* The pressing kiosk does not know of the move, which reaches the hub before or after the press. */
+/* Staff take or close the first alarm at another kiosk, and the visitor presses again at a kiosk
+ * that does not know this yet. The staff op reaches the hub before or after the press. */
 static void test_an_earlier_move_does_not_answer_it(enum op_kind kind, bool is_move_late)
 {
     struct scene s;
@@ -196,7 +201,7 @@ static void test_it_joins_after_an_unheard_lapse(void)
     end(&s);
 }
 
-/* A press of release 0.9 replays as the alarm that it was. */
+/* A press from release 0.9 was always a separate alarm, and must replay as one. */
 static void test_an_old_press_is_an_alarm(void)
 {
     struct scene s;
@@ -262,7 +267,7 @@ struct history {
     struct answer {
         struct id alarm;
         instant at;
-    } answers[STEPS]; /* the takings and ends by staff */
+    } answers[STEPS]; /* each time that staff took or ended an alarm */
     int answers_len;
 };
 
@@ -271,7 +276,8 @@ static void note_answer(struct history *h, struct id alarm)
     h->answers[h->answers_len++] = (struct answer){alarm, h->scene.world.clock.wall};
 }
 
-/* Picks an open alarm that this node knows. */
+/* Picks a random alarm that is open in this hub's or kiosk's store. Returns false if there is none,
+ * or if `must_ring` and the one picked has been taken. */
 static bool pick_open(struct history *h, struct store *store, bool must_ring, struct id *out)
 {
     SCOPED_ARENA arena = {};
@@ -320,7 +326,8 @@ static void play_step(struct history *h)
     }
 }
 
-/* Each press that was not called off still rings, or staff have answered it after it was made. */
+/* Checks that the alarm of each button press that was not cancelled still rings, or was taken or
+ * closed by staff after that press. */
 static void check_none_swallowed(const struct history *h, struct store *store)
 {
     for (const struct pressed *one = h->presses; one < h->presses + h->presses_len; one++) {

@@ -1,4 +1,5 @@
-"""The reader of lists publishes no guess: it asks about, doubts or refuses what it cannot read."""
+"""Tests that importing a list of errands publishes no guess: it asks about, flags or refuses
+whatever it cannot read."""
 
 import io
 import itertools
@@ -135,7 +136,9 @@ class Cells(unittest.TestCase):
     maxDiff = None
 
     def check_doubted(self, cases):
-        """Each case is a cell's name and a table whose first errand has a fault in that cell."""
+        """Checks that the import leaves out a faulty errand and names the cell. Each case is a
+        spreadsheet cell's name, such as B2, and a table whose first errand has a fault in that
+        cell."""
         for (cell, table), result in zip(cases, read_all([table for _, table in cases])):
             with self.subTest(table[1]):
                 self.assertEqual(result["published"], GOOD[1:])

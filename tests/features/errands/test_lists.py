@@ -1,4 +1,5 @@
-"""A manager loads her office's list of errands, and residents read it."""
+"""Tests a manager who imports her office's spreadsheet of official errands into the errand guide,
+and residents who read the guide."""
 
 import collections
 import html
@@ -39,7 +40,8 @@ class GuideTest(StationTest):
         self.guide = Guide(self.hub, self.client, self.own.id)
 
     def load_alone(self, table, **answers):
-        """Returns the preview's words and the errands, and undoes the import."""
+        """Imports the table of errands and undoes the import. Returns the text of the import's
+        preview, and the errands that it loaded."""
         before = self.read_objects()
         preview = self.guide.preview(table)
         preview = self.guide.answer(preview, **answers) if answers else preview
@@ -55,7 +57,9 @@ class GuideTest(StationTest):
         self.manager.publish(submit(self.client, page, 'id="editor"', {"do": "publish", **typed}))
 
     def add_by_hand(self, name, is_confirmed=False, **facts):
-        """A new errand is confirmed, and a copy of a shipped one is not."""
+        """Adds an entry to the errand guide in the editor, and returns its id. With `is_confirmed`
+        it is written anew, which counts as confirmed by staff; otherwise it is a copy of a shipped
+        entry, which does not."""
         page = (self.client.get(next(link for link in self.guide.open().links if "/new/" in link))
                 if is_confirmed else self.open(f"content/page/copy/{self.find_bare()}"))
         typed = {key: "" for form in page.forms for key in form.shown
@@ -66,7 +70,8 @@ class GuideTest(StationTest):
         return next(one["id"] for one in self.guide.read_pages().values() if one["name"] == name)
 
     def find_bare(self):
-        """Returns a shipped errand that has only a card of plain texts."""
+        """Returns the id of a shipped errand guide entry that has only plain texts, without
+        sections or questions."""
         return next(one["id"] for one in self.guide.read_pages().values()
                     if "card" in one and "sections" not in one
                     and not {"questions", "loaded"} & set(one["card"]))
@@ -224,7 +229,8 @@ class Files(GuideTest):
                          [*whole, "身份证\n照片2张\n申请表（窗口领）\n钥匙", "乙证"])
 
     def test_groups_of_applicants_under_a_merged_name_keep_their_own_facts(self):
-        """Each errand has two groups, which differ in another set of the three facts."""
+        """Each errand in the spreadsheet has two groups of applicants. They differ in another
+        subset of the three facts (documents, place and time limit) for each errand."""
         book, expected = openpyxl.Workbook(), {}
         book.active.append(("事项名称", "办理对象", "申请材料", "办理地点", "办理时限"))
         ours, theirs = ("户口簿", "一楼", "三天"), ("居住证", "二楼", "十天")
@@ -271,7 +277,8 @@ class Files(GuideTest):
 
 class Changes(GuideTest):
     def test_lists_and_edits_in_any_order(self):
-        """Each text is the last one that a list or an edit changed, but no list undoes an edit."""
+        """Mixes imports of an errand list with edits by hand. Each text must be the one that an
+        import or an edit changed last, except that an import never undoes an edit."""
         chance, keys = random.Random(1), ("bring", "where", "note")
         listed = {name: dict(zip(keys, ("旧表", "旧楼", "旧话"))) for name in ("甲登记", "乙登记", "丙登记")}
         expected, loaded_last = {}, {}
@@ -389,14 +396,15 @@ class Changes(GuideTest):
 
 
 class Namesakes(GuideTest):
-    # As offices name them, by the id of the shipped errand.
+    # The names that offices use for the shipped errands, by the errand's id.
     SAME = {"id-card": "居民身份证申领", "residence": "居住证办理", "social-security-card": "社会保障卡申领",
             "low-income": "最低生活保障申请", "disability-card": "残疾人证新办", "old-age": "高龄补贴发放",
             "senior-card": "老年优待卡", "public-housing": "公共租赁住房申请", "proof-of-address": "开具居住证明",
             "resident-health-cover": "城乡居民基本医疗保险参保登记", "party-transfer": "党员组织关系转接",
             "self-employed-cover": "灵活就业参保登记", "veteran-card": "退役军人优待证申领",
             "childbirth-register": "生育服务登记", "resident-pension": "城乡居民基本养老保险参保登记"}
-    # These rows answer only a part of the shipped errand, or something else.
+    # These names cover only a part of a shipped errand, or something else, so they must not match
+    # one.
     OTHER = ("身份证复印", "临时身份证", "社会保障卡挂失", "残疾人证换领", "低保停发", "结婚登记", "特困人员认定")
 
     def list_shipped(self, guide):

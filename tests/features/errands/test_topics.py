@@ -1,4 +1,5 @@
-"""After an import, residents still find each errand where they would have looked before."""
+"""Tests that after a list of official errands is imported, residents still find each errand under
+the topic where it was before."""
 
 import html
 import re

@@ -1,4 +1,5 @@
-/* A station with channels, a manager and an officer, for the tests of care. */
+/* The fixture of the elder care tests: a station with message channels, a manager and a community
+ * worker. */
 #ifndef FEATURES_ESCALATION_CARE_SCENE_H
 #define FEATURES_ESCALATION_CARE_SCENE_H
 
@@ -65,7 +66,7 @@ static inline void submit(struct scene *scene, enum op_kind kind, json_t *body, 
     CHECK_INT(verdict.code, VERDICT_ACCEPTED);
 }
 
-/* Liu is her steward. */
+/* Adds an elder with this kind of care, for whom the staff member Liu is responsible. */
 static inline const char *add_elder(struct scene *scene, const char *care)
 {
     submit(scene, OP_RESIDENT,
@@ -101,7 +102,7 @@ static inline struct care_standing stand(struct scene *scene)
     return standing;
 }
 
-/* Of all files together. */
+/* Returns the union of the CARE_CONCERN_… flags of all the station's care files. */
 static inline unsigned list_concerns(struct scene *scene)
 {
     struct care_concerns list = care_list_concerns(scene->hub, "demo", now(scene), &scene->arena);
@@ -124,7 +125,8 @@ static inline struct ledger_asker ask_as(struct scene *scene, const struct membe
                                  LANG_EN};
 }
 
-/* The member has last chosen the other station, if she has a choice. */
+/* Builds the staff page at `path` for this member. The station "next" is selected in the page's
+ * request, which matters only for a member who works at several stations. */
 static inline struct ledger_page open_path(struct scene *scene, const struct member *member,
                                            const char *path)
 {
@@ -165,7 +167,7 @@ static inline bool says(struct ledger_page page, const char *text)
     return ledger_page_put(&page, &out) && strstr(out.data, text) != nullptr;
 }
 
-/* The kiosk signs and sends what the hub's page offers. */
+/* Presses a button of a page that the hub has made. The kiosk signs and sends the op. */
 static inline void press(struct scene *scene, const struct clerk *by, struct ledger_page page,
                          const char *id)
 {
@@ -207,7 +209,8 @@ static inline struct ledger_page browse(struct scene *scene, const struct clerk 
     return ledger_make_with(&asker, place, &memory, &scene->arena);
 }
 
-/* The hub judges the op with this member's rights, one second later. */
+/* Advances the clock by a second, and submits the op at the hub with this staff member's rights.
+ * Returns the reason in the verdict. */
 static inline enum reason submit_as(struct scene *scene, const struct clerk *by, enum op_kind kind,
                                     const char *body)
 {
@@ -218,7 +221,8 @@ static inline enum reason submit_as(struct scene *scene, const struct clerk *by,
     return verdict.reason;
 }
 
-/* Presses a button of a page about the scene's resident in a browser. Returns where it leads. */
+/* Presses the button `id` on the staff web page `path` about the scene's resident. Returns the path
+ * of the page that the button leads to. */
 static inline const char *click(struct scene *scene, const struct clerk *by, const char *path,
                                 const char *id)
 {
@@ -234,7 +238,7 @@ static inline const char *click(struct scene *scene, const struct clerk *by, con
     return deed->then;
 }
 
-/* "cold" starts a response, and "" ends it. */
+/* Starts an emergency response, such as "cold", or ends it if `id` is "". */
 static inline void respond(struct scene *scene, const char *id)
 {
     scene->stage.world.clock.wall++;

@@ -107,7 +107,7 @@ void stage_start_with(struct stage *stage, const char *settings, const char *mor
 
 void stage_stop(struct stage *stage)
 {
-    /* Whatever a test has done, nothing personal has left. */
+    /* Whatever a test has done, no message may have contained personal data. */
     CHECK(!stage_has_said(stage, MARKER) && !stage_has_said(stage, "13900005678"));
     world_stop(&stage->world);
     buf_fini(&stage->routes);
@@ -168,7 +168,7 @@ static void deliver(struct stage *stage, const struct delivery *delivery)
         buf_printf(&stage->routes, "%s %s\n", delivery->channel,
                    message->type[0] != '\0' ? message->type : "bundle");
     }
-    /* Only what that kind of channel would send. */
+    /* Record only the part that this kind of channel would send. */
     bool is_webhook = delivery->account.kind == MESSAGING_WEBHOOK;
     buf_printf(&stage->words, "%s\n", is_webhook ? message->data_json : message->text);
     for (size_t i = 0; i < message->variables_len; i++) {

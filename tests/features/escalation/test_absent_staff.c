@@ -1,4 +1,5 @@
-/* Nobody is sent to a member who has left, and nobody counts as told who was not. */
+/* Tests that no alarm is sent to a staff member who has left, and that nobody is shown as notified
+ * who was not. */
 #include <stdio.h>
 #include <string.h>
 
@@ -44,7 +45,7 @@ static void test_only_a_person_counts_as_told(void)
     CHECK_INT(reach_at_kiosk(&stage, id).state, REACH_SENT);
     CHECK_STR(reach_at_kiosk(&stage, id).names[LANG_EN], "Night");
 
-    /* That duty is Liu's. */
+    /* End the account of Liu, who has the current duty. */
     hire_end(&stage.world, "liu");
     CHECK_INT(reach_at_kiosk(&stage, id).state, REACH_POSTED);
     stage_clear(&stage);
@@ -57,7 +58,8 @@ static void test_only_a_person_counts_as_told(void)
     stage_stop(&stage);
 }
 
-/* The person on the rota is still tried, in case she is there after all. */
+/* During a closure the person on the rota is still called too, in case that person is there after
+ * all. */
 static void test_a_closure_calls_the_manager_first(void)
 {
     static const char away[] =
@@ -166,14 +168,16 @@ static void test_the_station_takes_her_place(void)
     expect_content(&world, false);
     CHECK_STR(join_paths(&arena, mentions_list_departed(&search)), paths);
     world_restart_kiosk(&world, 0);
-    CHECK(world_holds(&world)); /* It rebuilds the tables. */
+    /* world_holds rebuilds the tables from the op log and checks that they are unchanged. */
+    CHECK(world_holds(&world));
     expect_content(&world, false);
-    write_account(&world, &liu, "g1"); /* She comes back. */
+    write_account(&world, &liu, "g1"); /* Liu's account is restored. */
     expect_content(&world, true);
 
     hire_end(&world, "liu");
     hire_alone(&world, "liu2", MEMBER_OFFICER, "demo", &successor);
-    write_account(&world, &successor, "g1"); /* A namesake has her work. */
+    /* Another member of the same name takes over Liu's area. */
+    write_account(&world, &successor, "g1");
     expect_content(&world, true);
     CHECK(mentions_list_departed(&search) == nullptr);
     world_stop(&world);

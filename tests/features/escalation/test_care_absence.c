@@ -1,4 +1,5 @@
-/* Absences and stays in hospital beside daily watches, late entries and many stewards. */
+/* Tests elders' absences and hospital stays in combination with daily checks, records that are
+ * entered late, and several responsible workers. */
 #include "features/care/round.h"
 #include "features/escalation/care_alert.h"
 #include "features/escalation/care_scene.h"
@@ -61,7 +62,7 @@ static void test_a_late_entry_does_not_overrule_the_register(void)
     stop(&scene);
 }
 
-/* The calls are due by 10:00. On day 3 staff learn that she came home on day 1. */
+/* The daily calls are due by 10:00. On day 3 staff learn that the elder came home on day 1. */
 static void test_a_late_return_makes_todays_call_due(const char *left, const char *button, int hour)
 {
     struct scene scene;
@@ -87,7 +88,8 @@ static void test_a_late_return_makes_todays_call_due(const char *left, const cha
     stop(&scene);
 }
 
-/* Her calls resumed on day 3, so staff knew of the call that they then missed. */
+/* The elder's daily calls resumed on day 3, so staff knew of the call that they then missed.
+ * Recording an earlier return afterwards must not end the alert about it. */
 static void test_a_late_return_ends_no_alert_of_a_call_that_was_listed(void)
 {
     struct scene scene;
@@ -101,7 +103,8 @@ static void test_a_late_return_ends_no_alert_of_a_call_that_was_listed(void)
     stop(&scene);
 }
 
-/* Counts the resident's rows. Each must say where she is, and none that she was not reached. */
+/* Counts the page's rows about the resident. Checks that a page with such rows says `where` the
+ * resident is, and that it never says "No answer" or "Not in". */
 static int count_rows(struct ledger_page page, const char *where)
 {
     int n = 0;
@@ -116,7 +119,8 @@ static int count_rows(struct ledger_page page, const char *where)
 
 enum word { BY_CALL, BY_VISIT, OF_YESTERDAY, BY_REGISTER, AS_AWAY, WORDS };
 
-/* Today she has not answered her call, and perhaps the door. Then staff learn why. */
+/* Today the elder has not answered the daily call, and perhaps not the door either. Staff then
+ * learn that she is away or in hospital, and the care lists must say so once. */
 static void test_the_lists_say_once_where_she_is(enum word word, bool has_knocked)
 {
     struct scene scene;

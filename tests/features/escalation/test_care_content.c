@@ -1,4 +1,4 @@
-/* A change of the content ends no care alert. */
+/* Tests that changing the station's care plan in the content never ends an open care alert. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -18,7 +18,7 @@ struct scene {
     char person[PERSON_ID_SIZE];
 };
 
-/* It is Wednesday at 09:00, and her call is due by 10:00. */
+/* It is Wednesday at 09:00, and the elder's daily call is due by 10:00. */
 static void start(struct scene *scene)
 {
     stage_start(&scene->stage, ",'mute':['kiosk']");
@@ -27,7 +27,8 @@ static void start(struct scene *scene)
     stage_leap(&scene->stage, 1, 9);
 }
 
-/* Loads the content with `to` in place of `from` in the station's care; with NULL, without it. */
+/* Loads the content with the text `to` in place of `from` in the station's care plan. If those are
+ * NULL, it loads the content without that plan. */
 static enum status load(struct scene *scene, const char *from, const char *to)
 {
     struct store *hub = scene->stage.world.hub.store;
@@ -53,7 +54,7 @@ static enum status load(struct scene *scene, const char *from, const char *to)
     return status;
 }
 
-/* The hub and the kiosk agree, and the ladder has not ended. */
+/* Checks that hub and kiosk both have this alert open, and that its escalation has not ended. */
 static void expect_open(struct scene *scene, enum care_alert alert)
 {
     struct world *world = &scene->stage.world;
@@ -139,7 +140,8 @@ static struct verdict submit(struct scene *scene, enum op_kind kind, const char 
     return verdict;
 }
 
-/* Publishes the station's care with `to` in place of `from` in its kinds. */
+/* Publishes an edit that replaces the text `from` with `to` in the `kinds` of the station's care
+ * plan. Returns the reason in the verdict. */
 static enum reason publish(struct scene *scene, const char *from, const char *to, instant starts_at,
                            struct op_id *op)
 {
@@ -173,7 +175,7 @@ static void test_publications_are_guarded_like_loads(void)
     struct op_id op;
     char id[2 * OP_ID_SIZE + 1], back[200];
     start(&scene);
-    /* The editor checks the whole object. */
+    /* Complete the care plan first, because the editor checks the whole object. */
     CHECK_INT(load(&scene, "\"erase_days\"",
                    "\"abilities\":[{\"id\":\"a\",\"name\":\"A\"}],\"agreement\":\"A\","
                    "\"needs\":[{\"id\":\"n\",\"name\":\"N\"}],\"erase_days\""),
@@ -187,7 +189,8 @@ static void test_publications_are_guarded_like_loads(void)
     (void)snprintf(back, sizeof back, "{\"op\":\"%s\",\"station\":\"demo\",\"by\":\"head\"}", id);
     CHECK_INT(submit(&scene, OP_EDIT_BACK, back, nullptr).reason, REASON_CARE_ALERT_OPEN);
 
-    /* One that was planned waits until she has been seen. */
+    /* A scheduled change of the care plan is put off until the elder has been seen, which ends the
+     * alert. */
     CHECK_INT(
         publish(&scene, "\"ring\"", "\"rung\"", scene.stage.world.clock.wall + MINUTE_S, nullptr),
         REASON_NONE);

@@ -1,4 +1,5 @@
-/* Daily calls, due by 10:00, on days when nobody is at the station. Day 2 is a holiday. */
+/* Tests the daily calls to elders, due by 10:00, on days when nobody is at the station. Day 2 of
+ * the test is a holiday. */
 #include "features/escalation/care_scene.h"
 
 static void test_the_caller_is_reminded(bool is_chosen)
@@ -60,7 +61,8 @@ static void test_calls_that_are_made_ring_nobody(int elders, int days)
     stop(&scene);
 }
 
-/* The log of a reading names 64 people at most. */
+/* The list of elders to call is paged, because one entry of the log of staff's access to personal
+ * data names at most 64 people. */
 static void test_many_calls_come_in_pages(void)
 {
     struct scene scene;

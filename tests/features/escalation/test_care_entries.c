@@ -25,7 +25,7 @@ constexpr int NEW_BACK = 11;
  *   M         her file ends        -   the button is not offered */
 static const struct row {
     const char *way, *result, *after;
-    bool is_for_task; /* A greeter who has a task may enter it. */
+    bool is_for_task; /* A greeter who has been given a task may enter this result. */
 } rows[] = {
     {"visit", "seen", "=HHH", true},      {"visit", "met", "-=P=", true},
     {"visit", "no_answer", "====", true}, {"visit", "phoned", "=HHH", true},
@@ -54,7 +54,9 @@ struct trial {
         const char *id;
         const struct row *row;
         enum care_place before, place;
-        int asked_on, rings_on; /* The first is 0 if she is at home. */
+        /* The day on which staff must be asked where the elder is, and the day on which an alert
+         * must ring. asked_on is 0 if the elder is at home. */
+        int asked_on, rings_on;
         bool is_sought;
     } all[ROWS * PLACES];
     size_t n;
@@ -80,7 +82,9 @@ static bool is_possible(const struct trial *trial, const struct row *row)
     if (trial->role == GREETER && !row->is_for_task) {
         return false;
     }
-    if (trial->way_in == PHONE) { /* The round leads to the ledger for the others. */
+    /* The phone page for a round of visits has no button for these results; it refers staff to the
+     * full care pages. */
+    if (trial->way_in == PHONE) {
         return !str_equal(row->way, "response") && !str_equal(row->result, "away") &&
                !str_equal(row->result, "planned") && !str_equal(row->result, "moved");
     }
@@ -111,7 +115,8 @@ static void add_subject(struct trial *trial, const struct row *row, enum care_pl
     }
 }
 
-/* The greeter takes an alarm about a door that nobody has answered. */
+/* Gives the greeter a task about the elder: nobody answers the elder's door, an alarm is raised,
+ * and the greeter takes it. */
 static void give_task(struct trial *trial)
 {
     struct scene *scene = &trial->scene;
@@ -187,7 +192,8 @@ static bool names_place(const char *label, char after)
     return strstr(label, find_place_word(label, after)) != nullptr;
 }
 
-/* Returns the op of the row's button, or NULL if there is none. */
+/* Returns the action of the staff page's button that records this test row's result, or NULL if
+ * there is no such button. */
 static const struct ledger_deed *find_deed(struct trial *trial, const struct subject *one)
 {
     struct scene *scene = &trial->scene;
@@ -217,7 +223,8 @@ static const struct ledger_deed *find_deed(struct trial *trial, const struct sub
     return part != nullptr ? part->deed : nullptr;
 }
 
-/* The round and the building rep's page send the result with the place that they showed. */
+/* Records the test row's result as the phone pages for a round of visits and for a building rep do.
+ * They send it together with the elder's whereabouts that the page showed. */
 static void send_form(struct trial *trial, const struct subject *one)
 {
     struct scene *scene = &trial->scene;
@@ -338,7 +345,8 @@ static void check_day(struct trial *trial, struct store *store, const struct sub
     } else if (trial->has_sensors && store == trial->scene.hub && day > one->rings_on + 1) {
         expect(trial, one, (standing.causes >> CARE_NO_SIGN & 1U) != 0, "her sensor does not ring");
     }
-    /* Before the hour of her call, a sensor or the day before may or may not have raised it. */
+    /* Check the alert only when the expectation is certain. Before the hour of the daily call, a
+     * sensor or the previous day may or may not have raised it. */
     if (must_ring || day < one->rings_on) {
         expect(trial, one, (standing.alert != CARE_CALM) == must_ring,
                must_ring ? "nobody is rung" : "staff are rung without reason");
@@ -352,7 +360,8 @@ static void check_day(struct trial *trial, struct store *store, const struct sub
     }
 }
 
-/* Sensors count anew after a leap of several hours, so with them every hour passes. */
+/* Lets the weeks pass. With sensors it steps through every hour, because their timers restart after
+ * a leap of several hours. */
 static void pass_weeks(struct trial *trial)
 {
     struct stage *stage = &trial->scene.stage;
@@ -423,7 +432,8 @@ static void try_all(enum role role, enum way_in way_in)
     stop(&trial->scene);
 }
 
-/* A greeter's task exists only at the hub, and a building rep has only her phone. */
+/* A greeter's task exists only at the hub, and a building rep has only her phone, so those roles
+ * are not tried with every way of entering a result. */
 int main(int argc, char **argv)
 {
     bool is_all = argc > 1 && str_equal(argv[1], "--all");

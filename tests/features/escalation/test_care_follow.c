@@ -1,4 +1,5 @@
-/* Failed visits, unkept watches and stays in hospital reach the manager, and ring no phone. */
+/* Tests that the manager is told of failed care visits, neglected daily checks and hospital stays,
+ * and that none of these causes a phone call. */
 #include "features/escalation/care_scene.h"
 
 static void test_a_failed_visit_reaches_the_manager(bool knocks_daily)
@@ -67,7 +68,7 @@ static void test_all_share_one_message(void)
     CHECK_STR(leap(&scene, 2, 11), TOLD);
     CHECK(stage_has_said(&scene.stage, "上门没见到") && stage_has_said(&scene.stage, "一直没人去"));
     CHECK(stage_has_said(&scene.stage, "\"count\":2"));
-    /* However old it is, it is not forgotten. */
+    /* A failed visit is not forgotten, however old it is. */
     (void)leap(&scene, 2 * CARE_REACH_DAYS, 3);
     CHECK_INT(stand(&scene).failed_on, day_of_instant(TEST_NOW));
     stop(&scene);
@@ -164,7 +165,7 @@ static void test_the_steward_is_asked_about_a_hospital(bool by_register)
     press(&scene, liu, open_page(&scene, liu, "enter"), "result.hospital");
     CHECK(!is_reminded(&scene, liu, "care.hospital"));
     CHECK_INT(stand(&scene).stay.since, day_of_instant(TEST_NOW));
-    /* A call may have reached the ward. */
+    /* A phone contact does not end the stay, because it may have reached the elder on the ward. */
     CHECK_STR(leap(&scene, 10, 12), "");
     enter(&scene, "visit", "phoned");
     CHECK(is_reminded(&scene, liu, "care.hospital") && stand(&scene).stay.since != 0);
@@ -251,7 +252,8 @@ static void ask_for_transfer(struct scene *scene)
            nullptr);
 }
 
-/* Returns the routes of the messages at that time. The monotonic clock does not follow. */
+/* Sets the hub's wall clock, but not its monotonic clock, to this day and hour. Returns the
+ * channels and recipients of the messages that the hub then sends. */
 static const char *set_hub_clock(struct scene *scene, int day, int hour)
 {
     scene->stage.world.clock.wall = instant_of_day(day_of_instant(TEST_NOW) + day, hour * HOUR_S);
@@ -302,7 +304,8 @@ static void test_follow_ups_outlast_a_wrong_clock(void)
     CHECK_INT(list_concerns(&scene), CARE_CONCERN_FAILED);
     CHECK(hears(&scene, 10, "上门没见到"));
     CHECK_INT(list_concerns(&scene), CARE_CONCERN_FAILED | CARE_CONCERN_HOSPITAL);
-    /* The day that the clock had shown gets its message too. */
+    /* Day 20 must still get its message, although the hub's clock was wrongly set to that day
+     * earlier. */
     add_elder(&scene, "week");
     enter(&scene, "visit", "no_answer");
     CHECK(hears(&scene, 20, "上门没见到"));
@@ -331,7 +334,8 @@ static void test_a_merge_keeps_a_failed_visit(void)
     stop(&scene);
 }
 
-/* The duplicate's stay was ended in the register, which the merge forgets. */
+/* A duplicate record's hospital stay was ended in the register of residents. Merging drops that
+ * register entry, which must not bring the stay back. */
 static void test_a_merge_brings_back_no_stay(void)
 {
     struct scene scene;
@@ -349,7 +353,8 @@ static void test_a_merge_brings_back_no_stay(void)
     stop(&scene);
 }
 
-/* No op leaves a file in this state, so the test changes the table itself. */
+/* A care file whose responsible worker is now at another station counts as having none. No op
+ * leaves a file in this state, so the test changes the table itself. */
 static void test_a_steward_out_of_post_counts_as_none(void)
 {
     struct scene scene;
@@ -364,7 +369,8 @@ static void test_a_steward_out_of_post_counts_as_none(void)
     stop(&scene);
 }
 
-/* One knock in ten is unanswered. Those elders are rung or seen late on the next day. */
+/* Simulates a month of visits in which one knock in ten is unanswered. Those elders are phoned or
+ * seen late on the next day, so the hub must send no message. */
 static void test_an_ordinary_month_disturbs_nobody(void)
 {
     constexpr int ELDERS = 200;
@@ -396,7 +402,8 @@ static void test_an_ordinary_month_disturbs_nobody(void)
     }
     CHECK(failures > ELDERS * 4 / 10);
     CHECK_STR(stage_take_routes(&scene.stage), "");
-    /* The last day's failures get no contact, so the channels do work. */
+    /* The last day's failed visits get no follow-up and cause a message, which proves that the
+     * channels work. */
     CHECK_STR(leap(&scene, DAYS + 1, 9), TOLD);
     stop(&scene);
 }

@@ -1,4 +1,5 @@
-/* Whereabouts that arrive late or need confirming, announced absences, and who is sent where. */
+/* Tests news of an elder's whereabouts that arrives late or needs confirming, absences that are
+ * announced in advance, and which staff member must follow up. */
 #include "features/care/round.h"
 #include "features/care/task.h"
 #include "features/escalation/care_scene.h"
@@ -16,7 +17,8 @@ static struct ledger_asker ask_offline(struct scene *scene, const struct clerk *
                                  now(scene), LANG_EN};
 }
 
-/* The kiosk makes the page and the op, and tells the hub nothing yet. */
+/* Builds the elder's care page at the kiosk and presses its button `id`. The resulting op is not
+ * sent to the hub yet. */
 static void press_offline(struct scene *scene, const char *rest, const char *const *steps,
                           const char *id)
 {
@@ -33,7 +35,7 @@ static void press_offline(struct scene *scene, const char *rest, const char *con
     }
 }
 
-/* Only the hub hears of the time. */
+/* Moves the clock to this day and hour, without letting the kiosk sync. */
 static void skip_to(struct scene *scene, int day, int hour)
 {
     instant at = instant_of_day(day_of_instant(TEST_NOW) + day, hour * HOUR_S);
@@ -97,7 +99,8 @@ static void test_a_kiosk_that_has_not_heard_ends_no_absence(struct scene *scene,
     CHECK(is_reminded(scene, LIU, place == CARE_IS_EVACUATED ? "care.returns" : "care.hospital"));
     CHECK(strstr(leap(scene, 1, 11), "text " LIU_MOBILE) != nullptr &&
           stage_has_said(&scene->stage, "有了消息"));
-    /* If she is at home after all, she is missed no later than she would be otherwise. */
+    /* In case the elder is at home after all, a missed daily call raises the alert as early as it
+     * would without the recorded absence. */
     CHECK(strstr(leap(scene, 2, 9), "call ") == nullptr);
     CHECK(strstr(leap(scene, 2, 10), "call ") != nullptr);
     click(scene, LIU, "care/enter", "result.met");
@@ -192,7 +195,7 @@ static void test_kiosks_get_the_true_results(struct scene *scene)
               2);
 }
 
-/* She will leave on 27 November, which is day 3, and return on day 9. */
+/* Announces that the elder will leave on 27 November, which is day 3, and return on day 9. */
 static void announce(struct scene *scene)
 {
     stage_sync(&scene->stage);
@@ -355,7 +358,9 @@ static void test_the_greeter_who_owes_a_curtain_reads_of_an_absence(struct scene
     }
 }
 
-/* On 28 November Gao is on duty until noon and again from 14:00. On the next day He follows her. */
+/* Tests that a gap between two duties of one member does not pass the daily calls to somebody else.
+ * On 28 November Gao is on duty until noon and again from 14:00. On the next day the colleague
+ * named He takes over from Gao. */
 static void test_a_lunch_break_passes_no_call_on(void)
 {
 #define DUTY(id, member, starts, ends, day)                                                        \

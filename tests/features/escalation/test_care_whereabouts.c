@@ -1,4 +1,5 @@
-/* Where a resident is and whether she was reached, in responses, absences and whistles. */
+/* Tests where a resident is and whether the resident was reached, during emergency responses,
+ * absences and alarms. */
 #include "core/i18n/msg/alarms.h"
 #include "core/i18n/msg/care.h"
 #include "features/escalation/care_scene.h"
@@ -15,7 +16,8 @@ static bool sends(struct scene *scene, int minutes, const char *route)
     return strstr(stage_take_routes(&scene->stage), route) != nullptr;
 }
 
-/* Lets the hours before this one pass, in none of which a page or a phone may raise an alert. */
+/* Lets time pass hour by hour until this day and hour, and checks each time that the elder has no
+ * alert and that no phone is called. */
 static void stay_calm_until(struct scene *scene, int day, int hour)
 {
     int next = (int)((now(scene) - instant_of_day(day_of_instant(TEST_NOW), 0)) / HOUR_S) + 1;
@@ -231,7 +233,9 @@ static void test_later_knocks_do_not_prolong_a_greeters_task(struct scene *scene
     CHECK(ledger_page_part(&page, "case.take") != nullptr && !says(page, "139 0000 4321"));
 }
 
-/* Her sensor rings at 08:00, which is before the morning's questions. */
+/* When an emergency response ends at night, the worker responsible for an evacuated elder must be
+ * asked at once whether she is back. Her sensor would otherwise raise an alert at 08:00, before the
+ * morning's reminders go out. */
 static void test_a_response_that_ends_at_night_asks_at_once(struct scene *scene)
 {
     evacuate(scene);

@@ -1,4 +1,4 @@
-/* What happens after somebody has said that she will go, and who hears of the end. */
+/* Tests what happens after a member has taken an alarm, and who is told of its end. */
 #include <stdio.h>
 #include <string.h>
 
@@ -59,7 +59,7 @@ static void start_taken(struct stage *stage, char id[ALARM_ID_SIZE])
     CHECK_SENT(stage, "robot alarm.taken");
 }
 
-/* The hub and the kiosk must agree. */
+/* Checks that hub and kiosk agree on who has taken the alarm. */
 static void expect_taker(struct stage *stage, const char *id, const char *member)
 {
     struct alarm alarm;
@@ -144,7 +144,7 @@ static void test_she_says_yes_and_does_nothing(void)
     expect_taker(&stage, id, "");
     CHECK(page_says(&stage, id, MSG_FOLLOW_DROPPED));
 
-    /* The next member is followed in the same way. */
+    /* The next member who takes the alarm is followed up in the same way. */
     press(&stage, &stage.head, id, "I'll go");
     expect_taker(&stage, id, "head");
     CHECK_SENT(&stage, "robot alarm.taken, " TEXT(DUTY_MOBILE) ", " TEXT(LIU_MOBILE));
@@ -155,7 +155,7 @@ static void test_she_says_yes_and_does_nothing(void)
     stage_pass(&stage, 15 * MINUTE_S);
     CHECK_SENT(&stage, "");
 
-    /* Nobody closes it. The reminder waits for the morning. */
+    /* The alarm stays open, and the reminder waits for the morning. */
     stage_leap(&stage, 1, 7);
     CHECK_SENT(&stage, "");
     stage_leap(&stage, 1, 8);
@@ -228,7 +228,8 @@ static void test_the_hub_is_restored(void)
     expect_taker(&stage, id, "");
     stage_clear(&stage);
 
-    /* It has lost all of that, and hears of an alarm that is taken and overdue. */
+    /* The restore loses the alarm and its taking. The kiosk resends both, so the hub learns of an
+     * alarm that was taken and whose responder is overdue. */
     stage_restore(&stage);
     stage_sync(&stage);
     stage_pass(&stage, 4 * MINUTE_S);
@@ -260,11 +261,11 @@ static void test_everybody_who_was_woken_gets_one_text(void)
     stage_pass(&stage, 6 * MINUTE_S);
     stage_clear(&stage);
     move(&stage, &stage.liu, OP_ALARM_TAKE, id);
-    /* The phone of her duty was called too, but she has it with her. */
+    /* The duty phone was called too, but gets no text, because Liu carries it. */
     CHECK_SENT(&stage, "robot alarm.taken, " TEXT(NEXT_MOBILE) ", " TEXT(HEAD_MOBILE));
     CHECK(stage_has_said(&stage, "state=Liu接了"));
 
-    /* The visitor cancels it while she is on her way. */
+    /* The visitor cancels the alarm while Liu is on the way. */
     move(&stage, nullptr, OP_SOS_OFF, id);
     CHECK_SENT(&stage, "robot alarm.closed, " TEXT(DUTY_MOBILE) ", " TEXT(LIU_MOBILE));
     CHECK(stage_has_said(&stage, "state=已经结束了"));
@@ -329,7 +330,8 @@ static void test_a_danger_is_taken_at_night_and_left(void)
     stage_pass(&stage, 2 * HOUR_S - MINUTE_S);
     CHECK_SENT(&stage, "");
     stage_pass(&stage, 7 * MINUTE_S);
-    /* Both were promised for the night, so neither waits for the morning. */
+    /* Both requests have a time limit that runs at night, so neither message waits for the
+     * morning. */
     CHECK_SENT(&stage, "robot bundle, robot bundle, " TEXT(HEAD_MOBILE) ", " TEXT(
                            HEAD_MOBILE) ", " TEXT(LIU_MOBILE));
     CHECK(stage_has_said(&stage, "已超时 · Stairs · Smoke"));
@@ -354,7 +356,7 @@ static void test_an_alarm_from_before_the_first_channel(void)
     stage_stop(&stage);
 }
 
-/* Liu's call is not answered on Wednesday at 09:00, and neither is the door five minutes later. */
+/* The elder does not answer Liu's call on Wednesday at 09:00, nor the door five minutes later. */
 static void start_at_door(struct stage *stage, char person[PERSON_ID_SIZE])
 {
     start(stage);
@@ -473,7 +475,8 @@ static void test_a_mistake_is_no_all_clear(void)
     stage_sync(&stage);
     CHECK(stage_has_said(&stage, "state=记错了待联系"));
 
-    /* The mistake does not hide later good news of somebody else. */
+    /* The mistaken care record must not suppress the later message that another resident's alert
+     * has ended. */
     stage_pass(&stage, 5 * MINUTE_S);
     stage_add_resident(&stage, person);
     stage_enter_care(&stage, person, "call", "unanswered");

@@ -16,7 +16,8 @@
 #define CALL(phone) "call " phone
 #define TEXT(phone) "text " phone
 
-/* A robot and a provider for the station, a robot for its neighbour, and the manager's number. */
+/* Starts the fixture at this day and hour, with a group chat bot and a provider of texts and calls
+ * for the station, a bot for its neighbour, and the manager's phone number. */
 static void start_equipped(struct stage *stage, const char *settings, int day, int hour)
 {
     stage_start(stage, settings);
@@ -61,7 +62,7 @@ static void test_it_climbs_until_it_is_taken(void)
     raise_sos(&stage, id);
     CHECK_SENT(&stage, CALL(DUTY_MOBILE) ", robot alarm.raised, " TEXT(DUTY_MOBILE));
     CHECK(stage_has_said(&stage, "time=23:00") && stage_has_said(&stage, "23:10"));
-    /* This hub has no public address, so the post cannot offer a link. */
+    /* This hub has no public address, so the group chat message cannot offer a link. */
     CHECK(stage_has_said(&stage, "登录接单") && !stage_has_said(&stage, "点链接"));
     CHECK_INT(reach_at_kiosk(&stage, REACH_ALARM, id).state, REACH_SENT);
     CHECK_STR(reach_at_kiosk(&stage, REACH_ALARM, id).names[LANG_EN], "Night");
@@ -78,7 +79,8 @@ static void test_it_climbs_until_it_is_taken(void)
             DUTY_MOBILE) ", " TEXT(NEXT_MOBILE) ", " TEXT(HEAD_MOBILE);
     stage_pass(&stage, 3 * MINUTE_S);
     CHECK_SENT(&stage, everybody);
-    CHECK(stage_has_said(&stage, "值班电话：" DUTY_MOBILE)); /* not the closed desk's */
+    /* the message gives the phone number of the person on duty, and not that of the closed desk */
+    CHECK(stage_has_said(&stage, "值班电话：" DUTY_MOBILE));
     stage_pass(&stage, 10 * MINUTE_S); /* The duty phone has had its first three calls. */
     CHECK_SENT(
         &stage,
@@ -121,16 +123,16 @@ static void test_a_second_press_restarts_the_calls(void)
     press_again(&stage);
     CHECK_SENT(&stage, CALL(DUTY_MOBILE) ", robot alarm.raised, " TEXT(DUTY_MOBILE));
     CHECK(stage_has_said(&stage, "23:02 又有人求助"));
-    /* The press has not put off the call to the manager. */
+    /* The second press of the alarm button has not postponed the call to the manager. */
     stage_pass(&stage, MINUTE_S);
     CHECK(strstr(stage_take_routes(&stage), CALL(HEAD_MOBILE)) != nullptr);
 
-    /* By now the rest of each phone's limit is kept for new alarms. */
+    /* By now the rest of each phone's call limit is reserved for new alarms. */
     stage_pass(&stage, 16 * MINUTE_S);
     press_again(&stage);
     CHECK_SENT(&stage, everybody);
 
-    /* The rounds have given way to the daily reminder. */
+    /* After a week the rounds of calls have been replaced by a daily reminder. */
     stage_pass(&stage, 7 * DAY_S - 19 * MINUTE_S);
     press_again(&stage);
     CHECK(strstr(stage_take_routes(&stage), CALL(HEAD_MOBILE)) != nullptr);
@@ -148,13 +150,13 @@ static void test_who_is_called_first(void)
         int day, hour;
         const char *routes;
     } cases[] = {
-        /* The desk is open, but its number cannot be dialled. */
+        /* The desk is open, but its phone number cannot be dialled, so the manager is called. */
         {0, 10, CALL(HEAD_MOBILE) ", robot alarm.raised, " TEXT(HEAD_MOBILE)},
         {0, 19, CALL(DUTY_LANDLINE) ", robot alarm.raised"},
-        /* The duty that began yesterday names a member, who has a number of her own. */
+        /* The duty that began yesterday names a member, who is called on a personal number. */
         {1, 5, CALL(LIU_MOBILE) ", robot alarm.raised, " TEXT(LIU_MOBILE)},
         {1, 7, CALL(HEAD_MOBILE) ", robot alarm.raised, " TEXT(HEAD_MOBILE)},
-        /* A weekly duty on a holiday. */
+        /* A weekly duty falls on a holiday, so the manager is called as well. */
         {2, 19,
          CALL(DUTY_LANDLINE) ", " CALL(HEAD_MOBILE) ", robot alarm.raised, " TEXT(HEAD_MOBILE)},
     };
@@ -211,7 +213,8 @@ static void test_a_failed_call_brings_the_next_people_forward(void)
     stage.failing = "neighbour";
     raise_sos(&stage, id);
     CHECK_SENT(&stage,
-               "neighbour alarm.raised, neighbour alarm.raised"); /* once without its link */
+               /* the rejected message is tried once more, without its link */
+               "neighbour alarm.raised, neighbour alarm.raised");
     CHECK_INT(reach_at_kiosk(&stage, REACH_ALARM, id).state, REACH_FAILED);
     stage_stop(&stage);
 }
@@ -243,7 +246,8 @@ static void test_a_lapsed_link_resumes_it(void)
                            HEAD_MOBILE));
     CHECK(stage_has_said(&stage, "nobody signed in"));
 
-    /* The link does not stop it a second time. */
+    /* When the alarm is taken through a message's link a second time, the calls are not paused
+     * again. */
     submit_at_hub(&stage, OP_ALARM_TAKE_BY_LINK, body);
     CHECK_SENT(&stage, "robot alarm.taken");
     stage_clear(&stage);
@@ -285,7 +289,7 @@ static void test_services_that_cannot_be_reached(void)
     CHECK(strstr(stage_take_routes(&stage), "neighbour alarm.raised") != nullptr);
     CHECK_INT(reach_at_kiosk(&stage, REACH_ALARM, id).state, REACH_FAILED);
 
-    /* When they come back, only the latest round is sent. */
+    /* When the channels recover, only the latest round of messages is sent. */
     stage_pass(&stage, 6 * MINUTE_S);
     stage_clear(&stage);
     stage.failing = nullptr;
@@ -352,7 +356,7 @@ static void test_an_alarm_that_is_heard_late(void)
     start_equipped(&stage, ",'lang':'en','mute':['filed','kiosk']", 0, 19);
     stage_make(&stage, nullptr, OP_SOS, "{}", ended);
     stage_move(&stage, nullptr, OP_SOS_OFF, ended);
-    for (int i = 0; i < 120; i++) { /* more than one request carries */
+    for (int i = 0; i < 120; i++) { /* more ops than one sync request carries */
         stage_file(&stage, "flood", "usual", "", ticket);
     }
     stage_make(&stage, nullptr, OP_SOS, "{}", id);
@@ -365,7 +369,8 @@ static void test_an_alarm_that_is_heard_late(void)
     stage_stop(&stage);
 }
 
-/* Lets 30 tries of the kiosk fail, and returns its longest pause in milliseconds. */
+/* Lets 30 sync attempts of the kiosk fail, and returns its longest pause between them in
+ * milliseconds. */
 static int64_t fail_tries(struct stage *stage)
 {
     struct sync_client *client = stage->world.kiosks[0].client;
@@ -415,7 +420,8 @@ static void test_a_new_channel_gets_what_is_open(void)
               0);
     CHECK(!is_possible(&stage));
 
-    /* Yesterday's alarm and request are old news, as after an upgrade. */
+    /* Yesterday's alarm and request are too old to be sent to a newly added channel, which is also
+     * the situation after an upgrade. */
     stage_add_channel(&stage, "robot", MESSAGING_WECOM, "");
     stage_pass(&stage, 1);
     CHECK_SENT(&stage, "robot alarm.raised");
@@ -424,7 +430,8 @@ static void test_a_new_channel_gets_what_is_open(void)
     stage_pass(&stage, 1);
     CHECK_SENT(&stage, "hook alarm.raised");
 
-    /* The robot serves the neighbour too, and still gets each round once. */
+    /* The group chat bot serves the neighbouring station too, and still gets each round of the
+     * escalation only once. */
     stage_pass(&stage, 6 * MINUTE_S + 30);
     CHECK_SENT(&stage, "hook alarm.escalated, hook alarm.escalated, robot alarm.escalated, "
                        "robot alarm.escalated");
@@ -440,7 +447,7 @@ static void test_a_provider_reaches_only_people_with_numbers(void)
     struct stage stage;
     stage_start(&stage, nullptr);
     stage_add_channel(&stage, "phones", MESSAGING_ALIYUN, "demo");
-    CHECK(!is_possible(&stage)); /* The desk's number cannot be dialled. */
+    CHECK(!is_possible(&stage)); /* The desk's phone number cannot be dialled. */
     stage_set_phone(&stage, "head", HEAD_MOBILE);
     CHECK(is_possible(&stage));
     hire_end(&stage.world, "head");
@@ -467,7 +474,8 @@ static void test_the_rounds_end_after_a_day(void)
     stage_stop(&stage);
 }
 
-/* Whether the alarm's page, as this store makes it, has the text. */
+/* Returns whether the alarm's staff page, built from this hub's or kiosk's store, contains the
+ * text. */
 static bool page_shows(struct stage *stage, struct store *store, const char *id, const char *text)
 {
     static struct ledger_place place;
@@ -526,7 +534,8 @@ static void test_a_restore_repeats_only_what_still_waits(void)
     CHECK(stage_has_said(&stage, open));
     CHECK_INT(reach_at_kiosk(&stage, REACH_ALARM, open).state, REACH_POSTED);
 
-    CHECK(world_holds(&stage.world)); /* It rebuilds the tables. */
+    /* world_holds rebuilds the tables from the op log and checks that they are unchanged. */
+    CHECK(world_holds(&stage.world));
     stage_pass(&stage, 1);
     CHECK_SENT(&stage, "");
     stage_stop(&stage);
@@ -552,7 +561,7 @@ static void test_an_urgent_request(void)
     stage_pass(&stage, 5 * MINUTE_S);
     CHECK_SENT(&stage, "robot request.taken");
 
-    /* Passed on, it waits again, and its new owner is called too. */
+    /* After a transfer the request waits to be taken again, and its new owner is called too. */
     work_to(&stage.world, &stage.head, OP_TRANSFER, ticket, MARKER, "liu", 0);
     stage_sync(&stage);
     CHECK_SENT(&stage, CALL(DUTY_LANDLINE) ", " CALL(LIU_MOBILE) ", robot request.raised, " TEXT(

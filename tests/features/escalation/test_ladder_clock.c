@@ -1,4 +1,4 @@
-/* The ladder when the hub's clock jumps. */
+/* Tests the escalation of alarms when the hub's clock jumps. */
 #include "features/escalation/stage.h"
 #include "support/check.h"
 

@@ -1,6 +1,7 @@
-/* Which managers are called to an alarm while nobody is on duty. The managers of all stations come
- * in the third round, or at once if none of the station's own has a phone number. Managers
- * also hear of a job that comes back after its responsible member has left. */
+/* Tests which managers are called to an alarm while nobody is on duty. Managers who are in charge
+ * of all stations come in the third round of calls, or at once if none of the station's own has a
+ * phone number. Managers are also told when an outside partner hands back a job whose responsible
+ * staff member has left. */
 #include <string.h>
 
 #include "base/scope.h"
@@ -13,8 +14,10 @@
 #define OTHER_MOBILE "13800000007"
 
 static const struct staffing {
-    const char *head, *deputy;  /* the numbers of the station's two managers; NULL: none is known */
-    const char *first, *second; /* who is called in the first two rounds */
+    /* the phone numbers of the station's two managers; NULL if none is known */
+    const char *head, *deputy;
+    /* the phone numbers that must be called in the first two rounds; `second` may be NULL */
+    const char *first, *second;
 } staffings[] = {
     {HEAD_MOBILE, DEPUTY_MOBILE, HEAD_MOBILE, DEPUTY_MOBILE},
     {HEAD_MOBILE, nullptr, HEAD_MOBILE, nullptr},
@@ -32,7 +35,8 @@ static void hire_manager(struct stage *stage, const char *id, const char *statio
     }
 }
 
-/* Each of these numbers got a call and a text, and nobody else got anything. */
+/* Checks that each of these phone numbers got a call and a text, and that nobody else got anything.
+ * `second` may be NULL. */
 static void expect_called(struct stage *stage, const char *first, const char *second)
 {
     SCOPED_BUF routes = {};
@@ -54,7 +58,8 @@ static void test_staffing(const struct staffing *staffing)
     if (staffing->head != nullptr) {
         stage_set_phone(&stage, "head", staffing->head);
     }
-    stage_set_phone(&stage, "liu", LIU_MOBILE); /* She is no manager, and her duty is over. */
+    /* Liu must not be called: she is not a manager, and her duty is over. */
+    stage_set_phone(&stage, "liu", LIU_MOBILE);
     hire_manager(&stage, "deputy", "demo", staffing->deputy);
     hire_manager(&stage, "city", "", CITY_MOBILE);
     hire_manager(&stage, "other", "next", OTHER_MOBILE);

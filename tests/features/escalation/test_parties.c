@@ -1,4 +1,5 @@
-/* Routes to partners, the messages that partners get, and jobs that come back to staff. */
+/* Tests passing requests to outside partners as jobs: the routing rules, the messages that partners
+ * get, and jobs that come back to staff. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -75,7 +76,8 @@ static void add_provider(struct stage *stage)
     CHECK_INT(channel_add(hub(stage), &setup, &verdict), OK);
 }
 
-/* The estate is only in the envelope. The kiosk has not sent the request yet. */
+/* Files a request about a leak at the kiosk, without syncing. The housing estate is named only in
+ * the op's encrypted personal data. */
 static void file_leak(struct stage *stage, const char *estate, const char *urgency,
                       char ticket[TICKET_SIZE])
 {
@@ -97,7 +99,8 @@ static void file_leak(struct stage *stage, const char *estate, const char *urgen
     str_copy(ticket, TICKET_SIZE, answer.ticket);
 }
 
-/* A step without `by` is the party's. */
+/* Submits an op on the ticket's job, which is the work passed to an outside party. If `body.by` is
+ * not set, that party makes the op. */
 static void step(struct stage *stage, enum op_kind kind, struct job_body body)
 {
     SCOPED_ARENA arena = {};
@@ -130,7 +133,7 @@ static void leap(struct stage *stage, int seconds)
     stage_pass(stage, 3 * MINUTE_S);
 }
 
-/* Staff have passed a leak in the Firs on, and everybody has heard of that. */
+/* Files a leak in the estate Firs, passes it to a party, and sends all the resulting messages. */
 static void pass_leak(struct stage *stage, const char *party, const char *urgency,
                       char ticket[TICKET_SIZE])
 {
@@ -256,7 +259,8 @@ static void test_a_robot_gets_only_its_own_jobs(struct stage *stage)
     step(stage, OP_JOB_REMIND, (struct job_body){ticket, .by = "liu"});
     stage_pass(stage, MINUTE_S);
     CHECK_SENT(stage, "firm job.remind");
-    CHECK(!stage_has_said(stage, "/J/")); /* Nobody could open it. */
+    /* With the phone pages off, the message has no link, because it could not be opened. */
+    CHECK(!stage_has_said(stage, "/J/"));
     CHECK_INT(store_setting_set(hub(stage), "phones", "on"), OK);
     step(stage, OP_JOB_PASS, (struct job_body){ticket, .by = "liu", .party = "lifts"});
     stage_sync(stage);
@@ -410,7 +414,8 @@ static void test_a_step_under_a_wrong_clock_keeps_nobody_waiting(struct stage *s
     step_ahead(stage, OP_JOB_REMIND, (struct job_body){ticket, .by = "liu"}, 365 * DAY_S);
     expect_news(stage, HOUR_S, "Liu: Firm has not reported it finished in time");
     step_ahead(stage, OP_JOB_DECLINE, (struct job_body){ticket, .note = MARKER}, 2 * DAY_S);
-    for (int day = 0; day < 4; day++) { /* They go on when the wrong time has come. */
+    /* The daily reminders continue past the wrong future time that the party's op is dated with. */
+    for (int day = 0; day < 4; day++) {
         expect_news(stage, day > 0 ? DAY_S : 0, "Firm has declined");
         CHECK_INT(db_int(hub(stage)->db, 0,
                          "SELECT count(*) FROM request r WHERE " JOB_IS_BACK("?1"), "i",
@@ -493,7 +498,8 @@ static void test_confirmed_work_is_reported_as_done_once(struct stage *stage)
 
 /* ---- changes and endings ---- */
 
-/* Returns whether staff must still tell the party. */
+/* Makes an op that changes the request, and returns whether staff must still tell the outside party
+ * that has its job. */
 static bool change(struct stage *stage, enum op_kind kind, const char *ticket, const char *more)
 {
     SCOPED_ARENA arena = {};

@@ -1,4 +1,5 @@
-/* Calls are kept for a new alarm, and a call that does not get through brings other people in. */
+/* Tests that calls are reserved for a new alarm, and that other people are called if a call does
+ * not get through. */
 #include <stdio.h>
 #include <string.h>
 
@@ -84,7 +85,8 @@ static void test_a_request_leaves_calls_for_the_fire(void)
     raise_sos(&stage, id);
     CHECK_SENT(&stage, CALL(DUTY_MOBILE) ", robot alarm.raised, " TEXT(DUTY_MOBILE));
 
-    /* Its repeats leave the last call to the next alarm. */
+    /* The repeated calls for this alarm do not use the last call that the phone's limit allows,
+     * which is kept for the next alarm. */
     stage_pass(&stage, 5 * MINUTE_S);
     CHECK_INT(count(&stage, CALL(DUTY_MOBILE)), 0);
     CHECK_INT(count(&stage, CALL(HEAD_MOBILE)), 1);
@@ -104,13 +106,15 @@ static void test_tencents_only_call_of_the_night(void)
     start(&stage, MESSAGING_TENCENT);
     file_flood(&stage);
     CHECK_INT(count(&stage, "call "), 0);
-    CHECK_INT(count(&stage, TEXT(HEAD_MOBILE)), 1); /* The ladder has moved on at once. */
+    /* The escalation has moved on to the manager at once. */
+    CHECK_INT(count(&stage, TEXT(HEAD_MOBILE)), 1);
     raise_sos(&stage, id);
     CHECK_INT(count(&stage, CALL(DUTY_MOBILE)), 1);
 
     set_limits(&stage, "calls_night=many", VERDICT_REFUSED);
     set_limits(&stage, "calls_night=0", VERDICT_ACCEPTED);
-    CHECK(world_holds(&stage.world)); /* It rebuilds the tables. */
+    /* world_holds rebuilds the tables from the op log and checks that they are unchanged. */
+    CHECK(world_holds(&stage.world));
     stage_pass(&stage, 3 * MINUTE_S);
     stage_clear(&stage);
     stage_pass(&stage, 15 * MINUTE_S);
@@ -143,7 +147,8 @@ static void test_one_number_in_two_roles(void)
     stage_stop(&stage);
 }
 
-/* Liu's number is entered while the round is under way, so her text is queued later. */
+/* `later_s` seconds into an alarm, the duty phone's number is also entered as Liu's own, so a
+ * second text to it is queued. Checks that the phone gets `texts` texts in all. */
 static void test_a_second_role_begins_later(int later_s, int texts)
 {
     struct stage stage;
@@ -196,12 +201,13 @@ static void test_clutter_waits_for_the_morning(void)
     stage_pass(&stage, 2 * MINUTE_S);
     stage_clear(&stage);
 
-    /* It is due at 09:00, so staff who are called at 08:00 can keep the promise. */
+    /* The request is due at 09:00, so calling staff at 08:00 is early enough. */
     stage_leap(&stage, 1, 7);
     stage_report_stairs(&stage, "clutter", ticket);
     stage_sync(&stage);
     stage_pass(&stage, 20 * MINUTE_S);
-    /* The text is about the smoke, which the manager took and has left overdue. */
+    /* The text message is about the earlier report of smoke, which the manager took and has left
+     * overdue. */
     CHECK_SENT(&stage, "robot request.raised, " TEXT(HEAD_MOBILE));
     CHECK(stage_has_said(&stage, "count=1") && !stage_has_said(&stage, "what="));
     stage_leap(&stage, 1, 8);
@@ -293,7 +299,8 @@ static void test_a_drill_leaves_the_reserve(void)
     stage_stop(&stage);
 }
 
-/* Calls are wanted every three minutes from 23:00, and the last three are new alarms. */
+/* Tests which of eight calls to one phone each provider's limits allow ('+') or block ('-'). They
+ * are three minutes apart from 23:00, and the last three are for new alarms. */
 static void test_playing_a_night(void)
 {
     constexpr int WISHES = 8;
@@ -343,7 +350,8 @@ int main(void)
     test_another_provider_has_calls_left();
     test_one_number_in_two_roles();
     test_a_second_role_begins_later(45, 1);
-    test_a_second_role_begins_later(60, 1); /* Its text also says how long the alarm has waited. */
+    /* After a minute, the text message also says how long the alarm has waited. */
+    test_a_second_role_begins_later(60, 1);
     test_a_second_role_begins_later(90, 2);
     test_routine_news_for_two_roles();
     test_clutter_waits_for_the_morning();

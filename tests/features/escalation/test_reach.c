@@ -1,4 +1,4 @@
-/* What kiosks learn about reaching staff, and who counts as on duty. */
+/* Tests what kiosks are told about whether the hub has reached staff, and who counts as on duty. */
 #include "core/store/database/feed.h"
 #include "core/store/internal.h"
 #include "features/escalation/on_duty.h"
@@ -58,7 +58,7 @@ static void test_kiosks_hear_of_their_own_station(void)
     CHECK_STR(found(kiosk, "a").names[LANG_EN], "en");
     CHECK_INT(found(kiosk, "b").state, REACH_NOBODY);
 
-    /* The same news again wakes no kiosk. */
+    /* Setting the same state again must not change the feed, which would wake the kiosks. */
     int64_t head = feed_head(world.hub.store);
     set(&world, "a", "demo", &(struct reach){REACH_SENT, {"zh", "en"}, TEST_NOW + 5});
     CHECK_INT(feed_head(world.hub.store), head);
@@ -95,7 +95,8 @@ static void test_the_hour_decides(void)
     CHECK(!reach_is_possible(kiosk, "demo", at(0, 19)));
 
     set_ways(&world, &(struct reach_ways){.can_text = true});
-    CHECK(!reach_is_possible(kiosk, "demo", at(0, 19))); /* a landline */
+    /* The duty phone at 19:00 is a landline, which cannot get texts. */
+    CHECK(!reach_is_possible(kiosk, "demo", at(0, 19)));
     CHECK(reach_is_possible(kiosk, "demo", at(0, 21)));
     CHECK(reach_is_possible(kiosk, "demo", at(1, 5)));
     CHECK(!reach_is_possible(kiosk, "demo", at(1, 6)));
@@ -104,7 +105,8 @@ static void test_the_hour_decides(void)
     CHECK(reach_is_possible(kiosk, "demo", at(0, 19)));
     CHECK_INT(on_duty_list(store_catalogue(kiosk), "demo", at(1, 10), phones), 1);
     CHECK_INT(phones[0].kind, ON_DUTY_DESK);
-    CHECK(!reach_is_possible(kiosk, "demo", at(1, 10))); /* Its number cannot be dialled. */
+    /* The desk phone is the one on duty at that time, and its number cannot be dialled. */
+    CHECK(!reach_is_possible(kiosk, "demo", at(1, 10)));
     CHECK_INT(on_duty_list(store_catalogue(kiosk), "demo", at(2, 10), phones), 0); /* a holiday */
     CHECK(!reach_is_possible(kiosk, "demo", at(2, 19))); /* a weekly duty on a holiday */
     CHECK(!reach_is_possible(kiosk, "far", at(0, 19)));

@@ -1,4 +1,4 @@
-/* Routine news for staff, and that nothing personal is in any message. */
+/* Tests the routine notifications for staff, and that no message contains personal data. */
 #include <stdio.h>
 #include <string.h>
 
@@ -117,7 +117,8 @@ static void test_a_long_bundle_fits_a_robot(void)
     stage_stop(&stage);
 }
 
-/* Eight hours are too long to be urgent by day, but would be over before the morning. */
+/* A request with a time limit of eight hours is not urgent by day. Filed at 22:00 it would be due
+ * before the morning, so staff must be called. */
 static void test_a_promise_that_ends_at_night(void)
 {
     struct stage stage;
@@ -147,7 +148,8 @@ static void test_quiet_hours(void)
     CHECK_SENT(&stage, "robot bundle, text " HEAD_MOBILE ", text " LIU_MOBILE);
     CHECK(stage_has_said(&stage, "count=1"));
     const char *item = strstr(stage.words.data, "•");
-    CHECK(item != nullptr && strstr(item + 1, "•") == nullptr); /* It is not also listed as new. */
+    /* The request is not also listed as new. */
+    CHECK(item != nullptr && strstr(item + 1, "•") == nullptr);
     stage_stop(&stage);
 
     instant noon = instant_of_day(day_of_instant(TEST_NOW), 12 * HOUR_S);
@@ -210,7 +212,7 @@ static void test_a_concern_that_nobody_answers(void)
     CHECK(strstr(stage_take_routes(&stage), "hook request.overdue") != nullptr);
     CHECK(stage_has_said(&stage, "Overdue") && stage_has_said(&stage, "11:00"));
 
-    /* After the answer, the time to settle it counts. */
+    /* Once the request is taken, the time limit for settling it applies. */
     work(&stage.world, &stage.liu, OP_TAKE, ticket, "");
     stage_leap(&stage, 0, 15);
     stage_pass(&stage, 20 * MINUTE_S);
@@ -236,7 +238,7 @@ static void test_a_kiosk_in_trouble(void)
         &stage, "\"kiosk\":\"demo-1\",\"kiosk_name\":\"Kiosk 1\",\"trouble\":\"paper_out\""));
     CHECK(stage_has_said(&stage, "Boss: ") && stage_has_said(&stage, "out of paper"));
 
-    /* It is not told again when it comes and goes. */
+    /* A fault that comes and goes is not reported again. */
     set_printer(&stage, "ready");
     stage_pass(&stage, 5 * MINUTE_S);
     set_printer(&stage, "out");
@@ -248,7 +250,8 @@ static void test_a_kiosk_in_trouble(void)
     stage_stop(&stage);
 }
 
-/* Her duty is on Thursdays, of which the first is a holiday. */
+/* The member's weekly duty is on Thursdays. Day 2, the first Thursday, is a holiday, so a message
+ * on that day must not name the member. */
 static void test_nobody_is_named_for_a_weekly_duty_on_a_holiday(void)
 {
     for (int day = 2; day <= 9; day += 7) {
@@ -264,7 +267,7 @@ static void test_nobody_is_named_for_a_weekly_duty_on_a_holiday(void)
     }
 }
 
-/* Takes a request through everything that causes a message, with the marker in every note. */
+/* Takes a request through everything that causes a message, with MARKER in every note. */
 static void play_everything(struct stage *stage, const char *kind, const char *spot,
                             char ticket[TICKET_SIZE])
 {
@@ -293,7 +296,7 @@ static void play_everything(struct stage *stage, const char *kind, const char *s
 
 #define EVERY_TEXT ",'lang':'en','texts':['filed','passed','due_soon','overdue','bad_rating']"
 
-/* stage_stop searches all messages for the marker. */
+/* stage_stop checks that no message contains MARKER. */
 static void test_nothing_personal_leaves(void)
 {
     static const char *const types[] = {"raised", "escalated", "taken",   "closed",    "filed",

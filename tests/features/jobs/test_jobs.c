@@ -1,4 +1,5 @@
-/* Work that is passed on is followed until somebody confirms it. */
+/* Tests that a request which is passed to an outside party as a job is tracked until somebody
+ * confirms that it is done. */
 #include <string.h>
 
 #include "base/scope.h"
@@ -23,8 +24,8 @@ struct stage {
     struct world world;
     struct clerk head;
     struct arena arena;
-    char ticket[TICKET_SIZE]; /* It is due in two hours. */
-    struct job job;           /* as it was after the last step */
+    char ticket[TICKET_SIZE]; /* the request under test, which is due in two hours */
+    struct job job;           /* the request's job as it was after the last op */
 };
 
 static struct store *hub_of(struct stage *s)
@@ -95,7 +96,8 @@ static void resident(struct stage *s, enum op_kind kind, const char *more)
     read_job(s);
 }
 
-/* The function and the SQL term must agree. */
+/* Returns why the outside party's job needs staff's attention again, and checks that job_find_why
+ * and the SQL condition JOB_IS_BACK agree. */
 static enum job_why why_back(struct stage *s)
 {
     instant now = s->world.clock.wall;
@@ -113,7 +115,8 @@ static void test_the_resident_confirms_as_of_the_finishing(struct stage *s)
     pass_and_finish(s);
     instant finished_at = s->world.clock.wall;
     CHECK_STR(s->job.owner, "li");
-    let_pass(s, 7 * (int64_t)DAY_S); /* Silence confirms nothing. */
+    /* A week without a reaction from the resident does not confirm the job. */
+    let_pass(s, 7 * (int64_t)DAY_S);
     struct ticket_view view = at_kiosk(s);
     CHECK_STR(view.state, "taken");
     CHECK_STR(view.party, "Estate");
@@ -181,7 +184,8 @@ static void test_silence_and_broken_promises_come_back(struct stage *s)
     STEP(s, OP_JOB_TIME, .until = s->world.clock.wall + DAY_S);
     CHECK_INT(why_back(s), JOB_WHY_NONE);
     CHECK_INT(at_kiosk(s).party_comes_at, s->job.comes_at);
-    let_pass(s, 2 * (int64_t)HOUR_S); /* The party's time does not move the resident's. */
+    /* The time that the party has promised does not move the resident's due time. */
+    let_pass(s, 2 * (int64_t)HOUR_S);
     CHECK_INT(why_back(s), JOB_WHY_OVERDUE);
 }
 
@@ -195,7 +199,7 @@ static void test_declining_passing_elsewhere_and_taking_back(struct stage *s)
     struct ticket_view view = view_at(s, hub_of(s));
     CHECK_INT(view.status.passed, PASSED_NO);
     CHECK_STR(view.events[view.events_len - 1].note, "");
-    /* A second tab has not seen the first job. */
+    /* A second browser tab that has not seen the first job must not replace it. */
     REFUSED(s, OP_JOB_PASS, REASON_NOT_ALLOWED_NOW, .by = "li", .party = "plumber");
     STEP(s, OP_JOB_PASS, .by = "li", .party = "plumber", .job = first);
     REFUSED(s, OP_JOB_ACCEPT, REASON_NOT_ALLOWED_NOW, .job = first);
@@ -364,7 +368,9 @@ static void test_words_that_a_former_party_knows_are_replaced(struct stage *s)
     static const enum op_kind ends[] = {OP_JOB_RECALL, OP_JOB_DECLINE};
     STEP(s, OP_JOB_PASS, .by = "li", .party = "estate");
     CHECK(does_agreeing_change_words(s));
-    STEP(s, OP_JOB_RECALL, .by = "li"); /* It never accepted, so it never saw them. */
+    /* This party never accepted the job, so it never saw the password by which the resident
+     * recognises a home visitor. */
+    STEP(s, OP_JOB_RECALL, .by = "li");
     for (size_t i = 0; i < sizeof ends / sizeof ends[0]; i++) {
         STEP(s, OP_JOB_PASS, .by = "li", .party = "plumber");
         STEP(s, OP_JOB_ACCEPT, BY_LINK);
@@ -460,7 +466,8 @@ int main(void)
         file(&stage.world, stage.ticket);
         stage.job = (struct job){.op = 0};
         tests[i](&stage);
-        world_stop(&stage.world); /* It checks that a rebuild gives the same tables. */
+        /* world_stop checks that rebuilding the tables from the op log gives the same rows. */
+        world_stop(&stage.world);
         arena_reset(&stage.arena);
     }
     arena_fini(&stage.arena);

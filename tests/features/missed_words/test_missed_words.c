@@ -1,4 +1,5 @@
-/* Words that found nothing, from the kiosk's op to the staff pages and to their erasure. */
+/* Tests search words that found nothing, from the kiosk's op to the staff pages and to their
+ * erasure. */
 #include <string.h>
 
 #include "base/scope.h"
@@ -25,7 +26,8 @@ static void begin(struct scene *scene)
     hire(&scene->world, "li", MEMBER_OFFICER, "demo", &scene->officer);
 }
 
-/* world_stop checks that a rebuild gives the same tables. */
+/* Ends the test. world_stop checks that rebuilding the tables from the op log gives the same
+ * rows. */
 static void end(struct scene *scene)
 {
     world_settle(&scene->world);
@@ -33,7 +35,8 @@ static void end(struct scene *scene)
     arena_fini(&scene->arena);
 }
 
-/* The words go to the hub at once, as if the day had ended. */
+/* Records that this many visits to the kiosk searched for `words` and found nothing. The kiosk
+ * makes its op for them at once, as if the day had ended. */
 static void miss(struct scene *scene, int kiosk, const char *words, int visits)
 {
     day_number today = day_of_instant(scene->world.clock.wall);
@@ -47,7 +50,7 @@ static void miss(struct scene *scene, int kiosk, const char *words, int visits)
     }
 }
 
-/* A kiosk of 0.8 makes an op for each search. */
+/* Records failed searches as a kiosk of release 0.8 does, with one op for each. */
 static void miss_as_before(struct scene *scene, int kiosk, const char *words, int visits)
 {
     struct op_maker maker = maker_of(&scene->world.kiosks[kiosk]);
@@ -87,7 +90,7 @@ static struct ledger_page list(struct scene *scene)
     return page_for(scene, &scene->officer, "missed_words");
 }
 
-/* The path of the first words that were ever missed. */
+/* Returns the path of the staff page for the first search that found nothing. */
 static const char *first_path(struct scene *scene)
 {
     world_settle(&scene->world);
@@ -101,7 +104,8 @@ static const struct ledger_deed *choice(struct scene *scene, const char *id)
     return ledger_page_part(&page, id)->deed;
 }
 
-/* Returns the hub's verdict. */
+/* Makes the op of a staff page's button at the first kiosk, signed by the community worker, and
+ * returns the hub's verdict. */
 static enum verdict_code press(struct scene *scene, const struct ledger_deed *deed)
 {
     struct op_maker maker = maker_of(&scene->world.kiosks[0]);
@@ -122,7 +126,7 @@ static enum verdict_code press(struct scene *scene, const struct ledger_deed *de
     return work_verdict(&scene->world, &answer.op).code;
 }
 
-/* The item that the words lead to at the second kiosk, or "". */
+/* Returns the item that a search for WORDS leads to at the second kiosk, or "". */
 static const char *lead(struct scene *scene)
 {
     size_t n;
@@ -243,14 +247,16 @@ static void test_erasure(void)
     CHECK_INT(world_int(offline, BOXES), 0);
     CHECK_INT(world_int(hub, BOXES), 0);
 
-    /* The ops still reach the hub, so that the kiosk's chain has no gap. */
+    /* The ops still reach the hub without their erased words, so that the kiosk's sequence of ops
+     * has no gap. */
     CHECK(!shows(list(&scene), WORDS));
     CHECK_INT(world_int(hub, "SELECT count(*) FROM missed_words"), MISSED_WORDS_VISITS + 2);
     CHECK_INT(world_int(hub, BOXES), 0);
     end(&scene);
 }
 
-/* A day's words are gone 90 days after the day began, whether or not the hub has got them. */
+/* The words that were searched for in vain on a day are erased 90 days after that day began,
+ * whether or not the hub has got them. */
 static void test_erasure_of_days(void)
 {
     struct scene scene;

@@ -1,5 +1,6 @@
-/* Public words, striking, and the typed texts that are about no ticket. Staff work on the hub's
- * pages at the first kiosk, and visitors read the second. world_stop compares a rebuild. */
+/* Tests the moderation of public texts, and of texts typed by staff that belong to no ticket. Staff
+ * work on the hub's pages at the first kiosk, and visitors read the second. world_stop checks that
+ * rebuilding the tables from the op log gives the same rows. */
 #include <string.h>
 
 #include <jansson.h>
@@ -40,7 +41,7 @@ struct stage {
     struct world world;
     struct clerk officer, head, greeter;
     struct arena arena;
-    char last[2 * OP_ID_SIZE + 1]; /* the op that was made last */
+    char last[2 * OP_ID_SIZE + 1]; /* the id of the op that was made last */
     char ticket[TICKET_SIZE];
 };
 
@@ -75,7 +76,8 @@ static enum reason submit(struct stage *stage, const struct clerk *clerk, enum o
                                                   : work_verdict(&stage->world, &answer.op).reason;
 }
 
-/* `members` are written with ' for ". */
+/* Submits an op as this staff member, and returns the reason in its verdict. `members` are the
+ * body's JSON members, with ' for ". */
 static enum reason send(struct stage *stage, const struct clerk *clerk, enum op_kind kind,
                         const char *members)
 {
@@ -83,7 +85,7 @@ static enum reason send(struct stage *stage, const struct clerk *clerk, enum op_
                   "");
 }
 
-/* `typed` is NAME, TEXT, … and NULL, or NULL. */
+/* Opens a staff page. `typed` is NULL, or a NULL-terminated list of field names and their texts. */
 static struct ledger_page look(struct stage *stage, const struct clerk *clerk, const char *path,
                                const char *const *typed)
 {
@@ -135,7 +137,8 @@ static void press(struct stage *stage, const struct clerk *clerk, struct ledger_
     }
 }
 
-/* Years later the words have left the first list, and one link leads to them. */
+/* Checks that four years later `words` are no longer on the moderation page `list`, but are found
+ * behind its link to earlier texts. */
 static void check_found_later(struct stage *stage, const char *list, const char *words)
 {
     instant now = stage->world.clock.wall;
@@ -153,7 +156,8 @@ static void check_found_later(struct stage *stage, const char *list, const char 
     stage->world.clock.wall = now;
 }
 
-/* Finds these words in the list, and strikes them. */
+/* Finds `words` on the moderation page `list` and removes (strikes) them as the manager. A
+ * community worker must not see them there. */
 static void strike_now(struct stage *stage, const char *list, const char *words)
 {
     CHECK(find_part(look(stage, &stage->officer, list, nullptr), words) == nullptr);
@@ -175,7 +179,8 @@ static void strike(struct stage *stage, const char *list, const char *words)
     strike_now(stage, list, words);
 }
 
-/* In the log, if that is asked for, and otherwise in what the features keep and send. */
+/* Returns whether SECRET occurs unencrypted: in the op log if `is_log`, and otherwise in what the
+ * features store and send. */
 static bool has_plain(struct store *store, bool is_log)
 {
     return world_int(store,
@@ -266,7 +271,8 @@ static void test_only_public_words_reach_the_board(struct stage *stage)
     press(stage, &stage->officer, write_for_board(stage, "东门划了车位"), "concern.publish");
     CHECK_STR(on_board(stage), "东门划了车位");
 
-    /* The sentence is not true of a request that is open again. */
+    /* The outcome that was published on the board is removed, because it is no longer true of a
+     * request that is open again. */
     CHECK_INT(work(&stage->world, &stage->officer, OP_REDO, stage->ticket, "没划").code,
               VERDICT_ACCEPTED);
     CHECK_STR(on_board(stage), "");
@@ -285,12 +291,14 @@ static void test_board_words_are_struck_and_erased(struct stage *stage)
     CHECK(!is_anywhere(stage));
     CHECK(!offers(write_for_board(stage, "后来的话"), "concern.publish"));
 
-    /* The erasure of one concern does not hold back the next. */
+    /* Erasing one public request (concern) must not keep the next one's outcome from being
+     * published. */
     close_concern(stage);
     CHECK(offers(write_for_board(stage, "后来的话"), "concern.publish"));
 }
 
-/* A hub of an earlier release has sent a closing reply with the board. */
+/* A hub of an earlier release has sent kiosks a request's closing reply as part of the public
+ * board, and the upgrade must remove it. */
 static void test_an_upgrade_remakes_the_board(struct stage *stage)
 {
     struct db *db = store_db(stage->world.hub.store);
@@ -364,7 +372,8 @@ static void test_a_reason_for_calling_off(struct stage *stage)
           nullptr);
 }
 
-/* Returns the members that name the posting. */
+/* Posts `words` on the public board of wishes, and returns the JSON member that identifies the
+ * posting. */
 static const char *post(struct stage *stage, const char *words)
 {
     file(&stage->world, stage->ticket);
@@ -417,7 +426,8 @@ static bool is_in_log(struct stage *stage)
     return is_there;
 }
 
-/* Each way to put words on a board, with each way to take them off. */
+/* Combines each way to put words on a public board with each way to take them off. The words must
+ * then be gone from the op log too. */
 static void test_removed_words_leave_the_log(struct stage *stage)
 {
     static const struct {
@@ -460,7 +470,8 @@ static void test_removed_words_leave_the_log(struct stage *stage)
                     "SELECT count(*) FROM posting WHERE instr(said, '台灯') > 0") == 4);
 }
 
-/* The reason is struck, replaced, or void because the session takes place after all. */
+/* The reason for cancelling a session must leave the op log when a manager strikes it, when it is
+ * replaced, or when the session takes place after all. */
 static void test_a_removed_reason_leaves_the_log(struct stage *stage)
 {
     for (int way = 0; way < 3; way++) {
@@ -541,7 +552,7 @@ static void test_a_reply_and_a_note(struct stage *stage)
     CHECK_INT(submit(stage, &stage->officer, OP_REQUEST_NOTE,
                      with_quotes(P("{%s,'by':'li'}", about)), "{\"note\":\"女儿在外地\"}"),
               REASON_NONE);
-    /* An earlier release has sent this one as plain text. */
+    /* This note is sent unencrypted, as an earlier release did. */
     CHECK_INT(world_do(hub, &stage->world.hub.env, OP_DONE, stage->ticket,
                        ",\"by\":\"li\",\"note\":\"找老李\"", PROOF_NONE)
                   .code,
@@ -574,10 +585,12 @@ static void test_the_reason_for_a_removal_is_private(struct stage *stage)
           !has_plain(stage->world.kiosks[0].store, true));
     pass_days(stage, 120);
     CHECK(!resident_reads(stage, SECRET));
-    CHECK_INT(count_envelopes(stage->world.hub.store), 1); /* It holds the posting's own words. */
+    /* The one remaining encrypted text is the posting's own wording. */
+    CHECK_INT(count_envelopes(stage->world.hub.store), 1);
 }
 
-/* A new entry is asked for its session, amount and source. A correction has them already. */
+/* Enters a figure by hand on the staff pages, or corrects the entry `was`, and returns the path of
+ * the entry's page. Only a new entry asks for its session, amount and source. */
 static const char *enter_amount(struct stage *stage, const char *was)
 {
     struct ledger_page form =
@@ -607,7 +620,8 @@ static void test_the_source_of_a_manual_entry(struct stage *stage)
     struct ledger_page of_other_grid = look(stage, &stage->officer, page, nullptr);
     CHECK(str_equal(of_other_grid.path, page) && find_part(of_other_grid, SECRET) == nullptr);
 
-    /* A correction keeps the source in an envelope of its own. */
+    /* A correction keeps the text that names the figure's source in an encrypted envelope of its
+     * own. */
     page = enter_amount(stage, P("%s", stage->last));
     CHECK_INT(count_envelopes(hub), 1);
     pass_days(stage, SUPPLEMENT_SOURCE_DAYS - 40);

@@ -37,7 +37,8 @@ void office_add_channel(struct office *office, const char *id, enum messaging_ki
     CHECK_INT(verdict.code, VERDICT_ACCEPTED);
 }
 
-/* It is filed before there is a channel, so no other feature queues anything for it. */
+/* Files and withdraws a request, and returns the row number of its op. This happens before there is
+ * a channel, so no other feature queues a message for it. */
 int64_t office_file(struct office *office)
 {
     char ticket[TICKET_SIZE];

@@ -1,4 +1,5 @@
-/* A hub with a sender that the test drives: it claims messages and makes up the answers. */
+/* A test hub whose message sender is played by the test: it claims the queued messages and invents
+ * the messaging services' responses. */
 #ifndef FEATURES_NOTIFICATIONS_POST_OFFICE_H
 #define FEATURES_NOTIFICATIONS_POST_OFFICE_H
 
@@ -12,26 +13,31 @@ struct office {
     struct world world;
     struct store *store;
     struct arena arena;
-    struct delivery out[OFFICE_CLAIM_MAX]; /* of the last claim */
+    /* the messages that the last office_claim took from the queue */
+    struct delivery out[OFFICE_CLAIM_MAX];
 };
 
-/* The clerk "li" has the phone number 13900000001. */
+/* Starts the test hub. Its staff member "li" has the phone number 13900000001. */
 void office_open(struct office *office);
 void office_close(struct office *office);
-/* A provider gets ids for the templates "t" (a text) and "c" (a call). */
+/* Adds a message channel. A provider of texts and calls gets ids for the templates "t" (a text) and
+ * "c" (a call). */
 void office_add_channel(struct office *office, const char *id, enum messaging_kind kind,
                         const char *station, int daily_cap);
-/* The op of a new request whose envelope has the number 13800005678. */
+/* Files a request whose personal data has the phone number 13800005678, and returns the row number
+ * of its op. */
 int64_t office_file(struct office *office);
 
-/* Fills in station, topic, ref (the key) and template. Returns what notification_add does. */
+/* Queues the notification, after filling in its station, topic, template and `ref`, which is set to
+ * its key. Returns the result of notification_add. */
 int office_add(struct office *office, struct notification notification);
 size_t office_claim(struct office *office);
 void office_settle(struct office *office, size_t index, enum messaging_outcome outcome,
                    int retry_after_s);
-/* Sets the clock to when the outbox next has work, and returns how many seconds that took. */
+/* Advances the clock to when the message queue next has work, and returns by how many seconds. */
 instant office_wait(struct office *office);
-/* The states of a key's rows, each with its code: "failed:expired sent:". */
+/* Returns the state and result code of each notification with this key, such as "failed:expired
+ * sent:". */
 const char *office_states(struct office *office, const char *key);
 
 #endif

@@ -1,4 +1,5 @@
-"""Channels and staff phones through yizhanctl and the staff page, with a local service."""
+"""Tests managing message channels and staff phone numbers through yizhanctl and the staff web page,
+with a local mock of the messaging service."""
 
 import base64
 import glob
@@ -26,7 +27,8 @@ def part(name):
 
 
 class Service(http.server.BaseHTTPRequestHandler):
-    """Keeps each request, and gives the answer that its server holds."""
+    """A mock messaging service that records each HTTP request, and responds with its server's
+    `status` and `answer`."""
 
     def do_POST(self):
         body = self.rfile.read(int(self.headers.get("Content-Length", 0)))
@@ -90,7 +92,7 @@ class ChannelTest(PageTest):
         self.assertRegex(self.hub.ctl("status"), "needs a person: failing since.*signing secret")
         self.service.answer = {"errcode": 0, "Code": "OK"}
 
-        # A new address keeps the station, and ends the failure.
+        # Replacing the channel's URL keeps its station, and clears its failing state.
         said = self.hub.ctl(*add, "webhook", "--url", self.url, "--replace")
         key = base64.b64decode(said.split("whsec_")[1])
         self.assertRegex(self.hub.ctl("channel", "list"),
@@ -126,7 +128,8 @@ class ChannelTest(PageTest):
         self.assertIn("calls_hour=9,calls_day=20", self.hub.ctl("channel", "list"))
         self.assertNotIn(SECRET, listed)
 
-        # A restore replays the channels from the journal, and marks earlier news as possibly sent.
+        # A restore replays the changes of channels from the journal, and marks earlier
+        # notifications as possibly sent.
         copy = os.path.join(self.stage.folder, "copy.db")
         self.hub.ctl("backup", copy)
         self.hub.ctl("channel", "remove", "chat")
@@ -232,8 +235,8 @@ class ChannelTest(PageTest):
         self.assertRegex(browser.text(), r"打电话给wang · 账户余额不足\s+没发出")
         self.show(browser, "messages")
 
-        # The page takes only the service's own address. The provider that is then added has no
-        # templates, so it sends nothing and no request leaves this machine.
+        # The page accepts only the messaging service's official URL. The provider that is then
+        # added has no templates, so it sends nothing and no request leaves this machine.
         for name in ("tab.channels", "add.wecom"):
             browser.follow(part(name))
         self.save(browser, url=self.url + SECRET)
@@ -273,7 +276,8 @@ class ChannelTest(PageTest):
         self.hub.ctl(*add, "dingtalk", "--replace")
         self.assertIn("only for partner " + partner, self.hub.ctl("channel", "list"))
 
-        # Nothing is sent, so the service's own address is only stored.
+        # The messaging service's real URL is safe to use here, because it is only stored and
+        # nothing is sent.
         manager = Form(self.page, browser_authority(self.hub))
         manager.sign_in(self.head)
         pages = "/counter/ledger/messages/"

@@ -1,4 +1,5 @@
-/* Texts and calls are judged apart, and each refusal has the remedy that mends it. */
+/* Tests that a channel's health is judged separately for texts and for calls, and that each error
+ * from a provider leads to the right advice. */
 #include <string.h>
 
 #include "base/str.h"
@@ -31,7 +32,8 @@ static void try_once(struct office *office, const char *key, enum messaging_way 
     answer(office, outcome);
 }
 
-/* The ways that work, as the channel's page and the choice of a route both see them. */
+/* Returns which of texts and calls work, and checks that the channel's page and the routing
+ * agree. */
 static const char *working(struct office *office)
 {
     struct channel channel;
@@ -99,7 +101,8 @@ static void test_broken_calls_of_an_earlier_release(struct office *office)
     CHECK_STR(working(office), "texts");
 }
 
-/* The meanings are those of the providers' lists of errors. */
+/* Tests the advice that staff get for each error code. The codes' meanings are taken from the
+ * providers' lists of errors. */
 static void test_remedies(struct office *office)
 {
     static const struct {
@@ -152,7 +155,8 @@ static void test_remedies(struct office *office)
     }
 }
 
-/* Each code is about the words or the number of one message, however often it comes. */
+/* Each of these error codes concerns the text or the phone number of one message, so the channel
+ * counts as working however often it occurs. */
 static void test_one_refused_text_leaves_the_channel_working(struct office *office)
 {
     static const struct {

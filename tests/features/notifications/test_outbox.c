@@ -1,4 +1,5 @@
-/* The outbox, with a virtual clock and answers that the test makes up. */
+/* Tests the hub's queue of outgoing notifications, with a virtual clock and invented responses from
+ * the messaging services. */
 #include <string.h>
 
 #include "base/str.h"
@@ -95,7 +96,8 @@ static void test_alarms_keep_the_rate_limit_too(struct office *office)
 static void test_what_must_wait_goes_in_one_post(struct office *office)
 {
     office_add_channel(office, "robot", MESSAGING_WECOM, "", 0);
-    for (int i = 0; i < 20; i++) { /* Urgent requests take all that they may. */
+    /* Urgent requests use up all the sending rate that they are allowed. */
+    for (int i = 0; i < 20; i++) {
         const char *key = arena_printf(&office->arena, "u%d", i);
         office_add(office, (struct notification){.key = key, .priority = NOTIFICATION_URGENT});
         CHECK_INT(office_claim(office), i < 10);
@@ -114,7 +116,7 @@ static void test_what_must_wait_goes_in_one_post(struct office *office)
                         "SELECT count(*) FROM notification WHERE state = 'sent' AND priority = 0"),
               30);
 
-    /* The rows of a post fail together, and are tried again. */
+    /* Messages that were bundled into one post fail together, and are tried again. */
     office_wait(office);
     office_add(office, (struct notification){.key = "last", .priority = NOTIFICATION_URGENT});
     CHECK(office_claim(office) > 0);
@@ -155,7 +157,7 @@ static void test_a_rejected_link_is_left_out(struct office *office)
     office_settle(office, 0, MESSAGING_REJECTED, 0);
     CHECK_STR(office_states(office, alarm.key), "failed:no");
 
-    /* A robot that rejects everything is failing. */
+    /* A group chat bot that rejects every message counts as a failing channel. */
     CHECK(notification_can_send(office->store, "demo", MESSAGING_POST, nullptr));
     office_add(office, NEWS("n"));
     CHECK_INT(office_claim(office), 1);
@@ -263,7 +265,8 @@ static void test_a_dead_channel_delays_no_other(struct office *office)
         CHECK_STR(office->out[n - 1].channel, "live");
         office_settle(office, n - 1, MESSAGING_SENT, 0);
     }
-    /* The hub sleeps until an answer comes, and an alarm passes the requests that hang. */
+    /* The hub has nothing to do until the hanging channel responds, but an alarm is sent without
+     * waiting for the deliveries that hang. */
     CHECK(notification_next_due(office->store) > office->world.clock.wall + HOUR_S);
     office_add(office, ALARM("a"));
     CHECK_INT(office_claim(office), 2);
@@ -451,7 +454,8 @@ static void test_old_news_is_not_sent(struct office *office)
     CHECK_STR(office_states(office, "again"), "unknown:restored");
     office_wait(office);
     CHECK_INT(office_claim(office), 1);
-    CHECK(world_holds(&office->world)); /* It rebuilds. */
+    /* world_holds rebuilds the tables from the op log and checks that they are unchanged. */
+    CHECK(world_holds(&office->world));
     CHECK_STR(office_states(office, "held"), "sending:");
     CHECK_INT(notification_next_due(office->store), 0);
 }
@@ -521,7 +525,8 @@ static void test_what_was_removed(struct office *office)
     CHECK_INT(world_int(office->store, "SELECT count(*) FROM envelope WHERE box IS NOT NULL"), 1);
 }
 
-/* The staff page refuses such a URL, but an op can be made without the page. */
+/* A channel that staff added may send only to the messaging service's official host. The staff page
+ * refuses any other URL, but an op can be made without the page. */
 static void test_staff_reach_only_official_hosts(struct office *office)
 {
     struct channel channel;

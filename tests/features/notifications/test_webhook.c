@@ -35,7 +35,8 @@ static void test_every_failure_is_tried_again(struct office *office)
     }
 }
 
-/* Returns the number of tries, which all get 404. */
+/* Lets the webhook's receiver answer every delivery with 404 for this many seconds, and returns the
+ * number of attempts. */
 static int fail_for(struct office *office, instant seconds)
 {
     int tries = 0;
@@ -75,7 +76,7 @@ static void test_an_event_fails_after_days_and_is_sent_again(struct office *offi
     CHECK_INT(webhook_count_undelivered(office->store, "hook", "west"), 0);
     CHECK_INT(webhook_count_undelivered(office->store, "hook", "demo"), 1);
 
-    /* A restore since the event does not stop what staff ask for. */
+    /* A restore after the event does not stop staff from sending it again. */
     CHECK_INT(notification_note_restore(office->store, office->world.clock.wall++), OK);
     CHECK_INT(store_begin(office->store), OK);
     webhook_resend(office->store, "hook", "demo", office->world.clock.wall,

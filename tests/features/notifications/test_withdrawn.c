@@ -1,10 +1,12 @@
-/* A withdrawn message is never sent again, whatever becomes of the try that was under way. */
+/* Tests that a withdrawn message is never sent again, however the delivery attempt that was under
+ * way ends. */
 #include "base/log.h"
 #include "support/check.h"
 
 #include "post_office.h"
 
-/* The hub stops during the try, so no answer comes. */
+/* Stands for the outcome in which the hub stops during a delivery attempt, so that it never gets
+ * the service's response. */
 constexpr int CUT = -1;
 
 static const int answers[] = {MESSAGING_SENT,     MESSAGING_RETRY,   MESSAGING_THROTTLED,
@@ -28,7 +30,8 @@ static const char *name_final_state(int answer)
 static void add_channels(struct office *office, enum messaging_kind kind, size_t round)
 {
     office_add_channel(office, arena_printf(&office->arena, "a%zu", round), kind, "demo", 0);
-    if (kind == MESSAGING_ALIYUN) { /* It would take over a message that the first has failed. */
+    /* Add a second provider, which would take over a message that the first has failed to send. */
+    if (kind == MESSAGING_ALIYUN) {
         office_add_channel(office, arena_printf(&office->arena, "b%zu", round), MESSAGING_TENCENT,
                            "", 0);
     }

@@ -12,7 +12,8 @@
 #define PICK(inventor, list)                                                                       \
     (list)[rng_range(&(inventor)->rng, 0, sizeof(list) / sizeof(list)[0] - 1)]
 
-/* Many of these mean something to YAML, or are spellings that a load would correct. */
+/* Fragments from which random strings are built. Many have a special meaning in YAML, or are
+ * spellings that loading content would normalise. */
 static const char *const pieces[] = {
     "手机课", "理发",  "是",       "no",    "true", "null",   "~",   "007",  "1.5",  "a: b",
     "#1",     " #",    "- x",      "[x]",   "{y}",  "，",     "：",  "“引”", "it's", "\"",
@@ -147,7 +148,8 @@ void invent_repair(struct inventor *inventor, json_t *object, const char *path)
     const struct rule *rule = nullptr;
     char *rest = nullptr;
     json_t *holder = object, *value = object;
-    /* The last key of the path is repaired as a whole, also if a place in its list follows. */
+    /* Find the last key in the path. Its whole value is replaced, even if the path goes on to an
+     * index in that list. */
     for (char *step = strtok_r(arena_strdup(inventor->arena, path), ".", &rest); step != nullptr;
          step = strtok_r(nullptr, ".", &rest)) {
         if (json_is_array(value)) {

@@ -1,5 +1,5 @@
-/* Staff who edit whole objects (features/studio/objects.h) at the stations demo and hill. JSON in
- * these calls is written with ' for ". */
+/* A fixture of staff who edit whole content objects (features/studio/objects.h) at the stations
+ * "demo" and "hill". JSON in these calls is written with ' for ". */
 #ifndef FEATURES_OBJECTS_OFFICE_H
 #define FEATURES_OBJECTS_OFFICE_H
 
@@ -18,27 +18,29 @@
 struct office {
     struct world world;
     struct clerk clerks[4];
-    struct editor officer, head; /* of demo, at the hub */
-    struct editor chief;         /* a head of all stations, at the hub */
-    struct editor hill;          /* the head of hill, at its kiosk */
-    struct arena arena;          /* has all results */
-    json_t *made;                /* has all JSON that was returned */
+    /* a community worker and the manager of the station "demo", who edit at the hub */
+    struct editor officer, head;
+    struct editor chief; /* a manager of all stations, who edits at the hub */
+    struct editor hill;  /* the manager of the station "hill", who edits at its kiosk */
+    struct arena arena;  /* holds all results */
+    json_t *made;        /* owns all JSON that was returned */
 };
 void office_open(struct office *office);
-/* Also checks that the kiosks have the hub's content, and that a rebuild changes nothing. */
+/* Ends the fixture, after checking that the kiosks have the hub's content and that rebuilding the
+ * tables from the op log changes nothing. */
 void office_close(struct office *office);
 
 json_t *office_json(struct office *office, const char *text);
-/* Returns the object that is in force at the hub, or NULL. */
+/* Returns the published content object at the hub, or NULL. */
 const json_t *office_find(struct office *office, const char *kind, const char *id);
-/* Returns the editor's studio, which has followed the store. */
+/* Returns this staff member's content editing session (studio), refreshed from the database. */
 struct studio *office_studio(struct editor *editor);
-/* Returns the object of the editor's draft, to be changed and put. */
+/* Returns an object of the editor's draft, which the caller may change and pass to office_put. */
 json_t *office_get(struct office *office, struct editor *editor, enum content_kind kind,
                    const char *id);
 struct object_result office_put(struct office *office, struct editor *editor,
                                 struct object_change change);
-/* Gives the draft's object these members; a null removes one. */
+/* Sets these JSON members on an object in the editor's draft. A member that is null is removed. */
 struct object_result office_change(struct office *office, struct editor *editor,
                                    enum content_kind kind, const char *id, const char *members);
 /* Creates and publishes an object, and returns its id. */
@@ -46,13 +48,14 @@ const char *office_create(struct office *office, struct editor *editor, enum con
                           const char *object);
 struct object_retirement office_retire(struct office *office, struct editor *editor,
                                        enum content_kind kind, const char *id);
-/* Publishes the draft, which must be accepted, and lets the kiosks follow. Returns the
+/* Publishes the editor's draft, checks that the hub accepts it, and syncs the kiosks. Returns the
  * publication's id. */
 const char *office_publish(struct office *office, struct editor *editor);
 enum reason office_take_back(struct office *office, struct editor *editor, const char *publication);
-/* Sends these edits without asking the studio, and returns the reason of the verdict. */
+/* Submits these content edits as an op, bypassing the editor's own checks, and returns the reason
+ * in the hub's verdict. */
 enum reason office_send(struct office *office, struct editor *editor, const char *edits);
-/* Returns the paths of the errors, each in brackets. */
+/* Returns the key paths of the validation errors in `result`, each in brackets. */
 const char *office_paths(struct office *office, struct object_result result);
 bool office_says(struct object_sentences sentences, const char *words);
 

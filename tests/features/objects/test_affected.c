@@ -1,4 +1,5 @@
-/* The review counts the bookings that a draft will change, whatever their date or station. */
+/* Tests that the review before publishing counts the bookings that a draft will change, whatever
+ * their date or station. */
 #include "base/str.h"
 #include "core/domain/number.h"
 #include "core/store/revision.h"
@@ -44,7 +45,8 @@ static void test_a_dated_draft(struct office *office)
     CHECK_INT(count_to_tell(office, "demo"), 1);
 }
 
-/* Two pairs wait, because the one free place fits neither. */
+/* Of three places, two are booked. Two more parties of two are on the waiting list, because the one
+ * free place fits neither. */
 static void test_an_edit_that_frees_no_place(struct office *office)
 {
     static const int seats[] = {2, 2, 2};
@@ -103,7 +105,9 @@ static void load_with_session(struct office *office, const char *notice, const c
     station_settle(&office->world);
 }
 
-/* The other station's files have made its copy of the notice call off a class. */
+/* A notice is published for all stations, and loaded files then make the second station's copy of
+ * it cancel a class. The review of removing the notice must count that class's booking only if the
+ * draft applies to that station too. */
 static void test_a_draft_for_several_stations(struct office *office)
 {
     char twin[CONTENT_NAME_MAX + 1];
@@ -126,10 +130,13 @@ static void test_a_draft_for_several_stations(struct office *office)
     json_array_append_new(office_studio(chief)->to, json_string("hill"));
     CHECK(is_affected(office, chief, "“山下的课”: 1 "));
     (void)office_publish(office, chief);
-    CHECK_INT(count_to_tell(office, "hill"), others + 1); /* She may have read that it was off. */
+    /* The visitor is still on the list of people to notify, having perhaps read that the class was
+     * cancelled. */
+    CHECK_INT(count_to_tell(office, "hill"), others + 1);
 }
 
-/* It shows today's slots on every date, and its op names no end. */
+/* An older kiosk shows today's time slots of a room on every date, and its booking op names no end
+ * time. */
 static void test_an_older_kiosk_books_an_hour(struct office *office)
 {
     char ticket[TICKET_SIZE];

@@ -17,7 +17,8 @@ static const char *find_first_id(struct office *office, const char *form)
     return json_word(json_array_get(fields, 0), "id");
 }
 
-/* The clock stands still here, so only the content can make the ids differ. */
+/* Tests that a new content object never gets the id of an earlier one. The clock stands still here,
+ * so the ids cannot differ merely by their time. */
 static void test_ids_are_never_used_twice(struct office *office)
 {
     struct editor *head = &office->head;
@@ -41,7 +42,8 @@ static void test_ids_are_never_used_twice(struct office *office)
     (void)office_publish(office, head);
     CHECK(question[0] != '\0' && !str_equal(find_first_id(office, form), question));
 
-    /* A copy of a stock item has its own stock, and a new queue its own letter. */
+    /* A copy of a lendable item gets its own stock, and a new queue its own letter for ticket
+     * numbers. */
     struct object_change copy = {.kind = CONTENT_LENDABLE,
                                  .object = office_get(office, head, CONTENT_LENDABLE, "raincoats")};
     json_t *item = office_get(office, head, CONTENT_LENDABLE, office_put(office, head, copy).id);
@@ -72,7 +74,8 @@ static void test_problems_have_paths(struct office *office)
          "'fields':[{'kind':'choice','label':'哪种','options':[{'name':'甲'},{'name':''}]}]",
          "[fields.0.options.1.name]"},
         {CONTENT_REQUEST, "praise", "'fields':[{'kind':'text','label':'原因'}]", "[fields.0.max]"},
-        /* The service bp-sugar names an answer of this form. */
+        /* The form's questions are removed, although the service bp-sugar refers to one of their
+         * answers. */
         {CONTENT_REQUEST, "home-repair", "'fields':null", "[]"},
     };
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
@@ -108,7 +111,8 @@ static void test_tile_in_the_same_step(struct office *office)
     CHECK_STR(station_tiles(world, 0, "demo"), usual);
     CHECK(office_find(office, "series", id) == nullptr);
 
-    /* The riders' menu has room for one more tile, and hill has no such menu. */
+    /* The riders' home screen has room for only one more tile, and the station "hill" has no such
+     * screen. */
     CHECK_INT(create(office, CONTENT_SERVICE, "{" SERVICE "}", 1U << VISITOR_RIDER).errors, 0);
     struct object_result full =
         create(office, CONTENT_SERVICE, "{" SERVICE "}", 1U << VISITOR_RIDER);
@@ -120,7 +124,7 @@ static void test_tile_in_the_same_step(struct office *office)
     CHECK_STR(office_paths(office, office_put(office, &office->hill, change)), "[homes]");
 }
 
-/* A kiosk that cannot reach the hub must not show a tile for an activity that it lacks. */
+/* A kiosk that cannot reach the hub must not show a tile for an event that it lacks. */
 static void test_planned_tile_waits_for_its_object(struct office *office)
 {
     struct world *world = &office->world;
@@ -177,7 +181,8 @@ static void test_form_that_was_left_open(struct office *office)
               "This has been removed in the meantime.");
 }
 
-/* Neither draft is wrong by itself, so only the second publication can be stopped. */
+/* One editor's draft gives an event a room that a colleague's draft retires. Neither draft is wrong
+ * by itself, so only the second publication can be refused. */
 static void test_reference_to_what_a_colleague_retires(struct office *office)
 {
     struct editor *head = &office->head, *officer = &office->officer;
@@ -194,7 +199,8 @@ static void test_reference_to_what_a_colleague_retires(struct office *office)
     CHECK_STR(json_word(office_find(office, "series", "clay-time"), "room"), "meeting");
 }
 
-/* Each section has about 1,800 bytes. */
+/* Returns the JSON members of a page with this many sections, each with about 1,800 bytes of the
+ * repeated `character`. */
 static const char *write_page(struct office *office, int sections, const char *character)
 {
     const char *body = "", *all = "";
@@ -224,7 +230,8 @@ static void test_size_limits(struct office *office)
     CHECK(result.errors == 1 && str_starts(result.problems[0].text, "Your unpublished changes"));
     (void)office_publish(office, head);
 
-    /* The former text would not fit into the op beside the new one. */
+    /* Rewrite the page. Its former text would not fit into the op beside the new one, and undoing
+     * must still restore it. */
     const json_t *first = office_find(office, "page", id);
     CHECK_INT(office_change(office, head, CONTENT_PAGE, id, write_page(office, 8, "乙")).errors, 0);
     const char *rewritten = office_publish(office, head);

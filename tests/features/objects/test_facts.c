@@ -113,7 +113,8 @@ static void test_a_form_and_its_service(struct office *office)
     CHECK_STR(catalogue_find_service(read_kiosk(office), service)->facts.when.zh,
               "3 个工作日内回话");
 
-    /* An officer may not change the form. */
+    /* A community worker may not edit the service's form, so the form keeps the old fee and the
+     * review warns of that. */
     office_change(office, officer, CONTENT_SERVICE, service, "'cost':'8 元'");
     CHECK(review_says(officer, STALE "“免费”"));
     (void)office_publish(office, officer);
@@ -171,7 +172,9 @@ static void test_the_choice_of_a_team(struct office *office)
     CHECK_STR(list_choices(office, form), "[请驿站安排]");
 }
 
-/* An update makes such a change too. */
+/* When an object is renamed, its old English name, used as an ordinary word in an unrelated
+ * sentence, must not count as a mention of it. Updates of the shipped content make such renamings
+ * too. */
 static void test_an_english_word_is_no_mention(struct office *office)
 {
     struct editor *head = &office->head;
@@ -188,7 +191,8 @@ static void test_an_english_word_is_no_mention(struct office *office)
     (void)office_publish(office, head);
 }
 
-/* Such a station has `desk` and no week. Its new address contains the old one. */
+/* Tests that texts follow a change of phone number, address and hours at a station that was loaded
+ * from files, and so has `desk` and no weekly hours. Its new address contains the old one. */
 static void test_details_of_a_station_from_files(struct office *office)
 {
     static const char *const cases[][2] = {

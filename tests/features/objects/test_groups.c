@@ -1,4 +1,5 @@
-/* Staff make and change groups of things, and the groups outlive their things. */
+/* Tests that staff can create and change groups of content objects, and that a group outlives the
+ * objects in it. */
 #include "base/str.h"
 #include "core/content/catalogue/groups.h"
 #include "core/content/diff/edit.h"

@@ -1,5 +1,5 @@
-/* An edit of a shared form concerns the station that it names, and the review says what else a
- * draft does. */
+/* Tests that editing a form which all stations share changes it only for the station that the edit
+ * names, and that the review says what else a draft does. */
 #include <string.h>
 
 #include "base/scope.h"
@@ -82,7 +82,7 @@ static const char *share_form(struct office *office)
         .kind = CONTENT_REQUEST, .object = office_json(office, LEAK), .is_shared = true};
     const char *id = office_put(office, &office->chief, change).id;
     (void)office_publish(office, &office->chief);
-    /* A tile alone makes no copy. */
+    /* Adding only a tile does not make a station's own copy of the form. */
     change =
         (struct object_change){CONTENT_REQUEST, id, change.object, .homes = 1U << VISITOR_RESIDENT};
     CHECK_STR(office_put(office, &office->hill, change).id, id);
@@ -94,7 +94,8 @@ static const char *share_form(struct office *office)
 static void test_a_softer_promise_stays_at_its_station(struct office *office, const char *id)
 {
     struct editor *hill = &office->hill;
-    /* The tile follows the copy without a word, and is dropped with it. */
+    /* Editing the shared form makes the station's own copy of it. The home screen tile moves to
+     * that copy without a warning, and returns when the copy is dropped from the draft. */
     CHECK_INT(office_change(office, hill, CONTENT_REQUEST, id, SOFT).errors, 0);
     CHECK(!review_says(hill, "有两项都叫") && !has_tile(hill, id));
     editor_do(hill, "drop.*");
@@ -115,7 +116,8 @@ static void test_a_softer_promise_stays_at_its_station(struct office *office, co
         &figure, today, false);
     CHECK(id_list_has(counted, id) && id_list_has(counted, own));
 
-    /* Retiring the copy does not bring the shared form back, but taking both steps back does. */
+    /* Retiring the station's copy does not bring the shared form back, but undoing both the
+     * retirement and the copy's publication does. */
     CHECK_INT(office_retire(office, hill, CONTENT_REQUEST, own).obstacles.n, 0);
     const char *retirement = office_publish(office, hill);
     CHECK_STR(promised(office, id, "hill"), "not offered");
@@ -200,7 +202,8 @@ static void test_calls_and_rota_follow_the_week(struct office *office)
     CHECK_INT(rota.rows[0].cells[TUESDAY].state, WEEK_UNSTAFFED);
 }
 
-/* The station is staffed on Mondays only. */
+/* Tests the dates to which a request can be postponed at a station that is staffed on Mondays
+ * only. */
 static void test_postponing(struct office *office)
 {
     struct world *world = &office->world;
@@ -216,7 +219,7 @@ static void test_postponing(struct office *office)
     CHECK_INT(due_at, instant_of_day(monday, 17 * HOUR_S));
     CHECK_INT(times_delayed(in_force(office), "demo", due_at, 1, world->clock.wall),
               due_at + 7 * DAY_S);
-    /* A manager of all stations gets the dates of the request's own station. */
+    /* A manager of all stations is offered the postponement dates of the request's own station. */
     SCOPED_BUF json = {};
     CHECK(matter_put(world->hub.store, &(struct member){.id = "all", .role = MEMBER_HEAD}, ticket,
                      &json));
@@ -286,7 +289,8 @@ static bool phone_reads(struct office *office, const char *path, const char *id,
     return is_shown;
 }
 
-/* An older kiosk goes on filing the shared form, so both ids are routed and counted. */
+/* An older kiosk goes on filing requests with the shared form after the station has its own copy,
+ * so requests with either form's id must be routed and counted. */
 static void check_filing(struct office *office, const char *id)
 {
     char ticket[TICKET_SIZE];
@@ -359,8 +363,8 @@ static void test_what_follows_a_copy(struct office *office)
     CHECK(phone_reads(office, "/S/hill/services", "", service));
 }
 
-/* Only forms are copied. Other shared objects change everywhere, which one station's manager may
- * not do, and which the review says. */
+/* Only a shared form is copied when one station edits it. Other shared objects change for all
+ * stations, which one station's manager may not do, and which the review points out. */
 static void test_other_shared_kinds(struct office *office)
 {
     static const struct {

@@ -27,11 +27,12 @@ enum action { CREATE, COPY, EDIT, RETIRE, ACTIONS };
 struct trial {
     struct office office;
     struct inventor inventor;
-    int year; /* of the last new calendar */
+    int year; /* determines the year of the next new calendar */
     int restored, kept_private;
 };
 
-/* Returns the id of a random object of the kind. Later attempts go through the newest ones. */
+/* Returns the id of a random content object of the kind under test. From the fourth attempt on, it
+ * goes through the objects from the newest instead. */
 static const char *pick_object(struct trial *trial, int attempt)
 {
     const struct object_entry *all = nullptr;
@@ -59,7 +60,7 @@ static bool put_repaired(struct trial *trial, struct object_change change, json_
             if (str_equal(result.problems[i].path, OBJECT_PATH_HOMES)) {
                 change.homes = 0;
             } else if (i == 0 || !str_equal(result.problems[i].path, result.problems[i - 1].path)) {
-                /* A list whose entries keep failing is given up as a whole. */
+                /* If repairing single entries keeps failing, the whole list is replaced. */
                 const char *path = result.problems[i].path;
                 size_t len = repairs < REPAIRS_MAX / 2 ? strlen(path) : strcspn(path, ".");
                 invent_repair(&trial->inventor, object,
@@ -70,7 +71,8 @@ static bool put_repaired(struct trial *trial, struct object_change change, json_
     return false;
 }
 
-/* Returns whether the draft has a change now. */
+/* Tries to create, copy, edit or retire a random content object in the draft. Returns whether that
+ * has changed the draft. */
 static bool attempt_action(struct trial *trial, enum action action, int attempt)
 {
     struct office *office = &trial->office;
@@ -83,7 +85,8 @@ static bool attempt_action(struct trial *trial, enum action action, int attempt)
                                       : office_get(office, &office->chief, inventor->kind, id);
     inventor->first_day = day_of_instant(office->world.clock.wall);
     if (inventor->kind == CONTENT_CALENDAR) {
-        /* Only a past year can be retired. */
+        /* Choose the calendar's year. A copy gets a past year, because only such a calendar can be
+         * retired. */
         int year;
         if (action == EDIT) {
             year = (int)strtol(id, nullptr, 10);
@@ -105,7 +108,8 @@ static bool attempt_action(struct trial *trial, enum action action, int attempt)
                         object);
 }
 
-/* The folder keeps the files of the last export, as a station's would. */
+/* Exports the content and checks that loading the files gives the same content. The folder still
+ * has the files of the previous export, as a station's would. */
 static void check_export(struct trial *trial)
 {
     struct world *world = &trial->office.world;
@@ -129,7 +133,7 @@ static void check_export(struct trial *trial)
     CHECK_INT(revision_compare(world->hub.store, rows, n, &revision), REVISION_SAME);
 }
 
-/* Whether going back from `after` to `before` would make an object less private. */
+/* Returns whether undoing the change from `before` to `after` would make an object less private. */
 static bool would_disclose(struct trial *trial, const json_t *after, const json_t *before)
 {
     json_t *marks = guard_read_marks(trial->office.world.hub.store),
@@ -157,8 +161,8 @@ static void check_content(struct trial *trial, const json_t *expected)
     differences_fini(&differences);
 }
 
-/* The other kinds get one object and one edit here, and share the last export. test_editor_sections
- * also retires them. */
+/* Returns whether this kind of content gets the full test. Each other kind gets one new object and
+ * one edit here, and is exported only at the end; test_editor_sections also retires those. */
 static bool is_common(enum content_kind kind)
 {
     return editable_find(kind)->shelf <= SHELF_STATION;
@@ -171,7 +175,8 @@ static void publish_and_check(struct trial *trial, enum action action)
     const char *publication = office_publish(office, &office->chief);
     json_auto_t *after = station_content(&office->world, AT_HUB, "");
     CHECK(!json_equal(before, after));
-    /* An export is slow. This one also sees the kind's new objects, and earlier retirements. */
+    /* An export is slow, so it is checked only after an edit. It also covers this kind's new
+     * objects and earlier retirements. */
     if (action == EDIT && is_common(trial->inventor.kind)) {
         check_export(trial);
     }
@@ -181,7 +186,8 @@ static void publish_and_check(struct trial *trial, enum action action)
         CHECK_INT(office_take_back(office, &office->chief, publication), REASON_NONE);
         check_content(trial, before);
         trial->restored++;
-        /* New objects stay, so that the later actions meet them. */
+        /* New objects are published again after the undoing, so that the later actions can use
+         * them. */
         if (action <= COPY || !is_common(trial->inventor.kind) ||
             rng_chance(&trial->inventor.rng, 500)) {
             editor_do(&office->chief, "again");
@@ -229,7 +235,8 @@ int main(int argc, char **argv)
     size_t n = objects_kinds(trial.office.chief.studio, kinds);
     CHECK(n >= 40);
     for (size_t i = 0; i < n * (size_t)rounds; i += (size_t)sampling_choose(3, 1)) {
-        if (kinds[i % n] != CONTENT_SOUNDS && kinds[i % n] != CONTENT_PHOTO) { /* they need bytes */
+        /* sounds and photos are skipped, because they need real files */
+        if (kinds[i % n] != CONTENT_SOUNDS && kinds[i % n] != CONTENT_PHOTO) {
             try_kind(&trial, kinds[i % n]);
         }
     }

@@ -14,7 +14,7 @@
 #include "service/staff_api/requests/request_summary.h"
 #include "support/check.h"
 
-/* Returns the hub's answer to a question of the staff API, as text. */
+/* Returns, as JSON text, the hub's response to the staff API query `what` about the ticket. */
 static const char *ask_hub(struct office *office, const struct editor *editor, const char *what,
                            const char *ticket)
 {
@@ -123,11 +123,12 @@ static void test_bookings(struct office *office)
     CHECK(strstr(to_tell, booked) && strstr(to_tell, waiting) && strstr(to_tell, "手机课"));
     CHECK(strstr(ask_hub(office, officer, "open", booked), "refused") == nullptr);
 
-    /* A booking that was made on the web or by phone has no kiosk to tell its station. */
+    /* A booking that was made on the web or by phone has no kiosk, so its station must be derived
+     * from the retired event. */
     CHECK(member_expects(world->hub.store, "", id, "demo"));
     CHECK(!member_expects(world->hub.store, "", id, "elsewhere"));
 
-    /* The figures still count it under its category and name. */
+    /* The figures still count the retired object under its category and name. */
     struct store *hub = world->hub.store;
     day_number today = day_of_instant(world->clock.wall);
     const struct subject *subject =
@@ -200,7 +201,8 @@ static void test_requests(struct office *office)
     CHECK(strstr(ask_hub(office, officer, "matter", tickets[1]), "\"may_open\":0") != nullptr);
 }
 
-/* The studio removes a form, or its urgency, while a visitor is filling it in. */
+/* An editor removes a form, or one of its urgencies, while a visitor is filling it in. The request
+ * must still get the time limit that the visitor saw. */
 static void test_a_late_request_keeps_its_term(struct office *office, bool is_retired)
 {
     struct world *world = &office->world;
@@ -219,7 +221,7 @@ static void test_a_late_request_keeps_its_term(struct office *office, bool is_re
                   0);
     }
     (void)office_publish(office, &office->head);
-    /* An upgraded hub has only the publication from which to recover the term. */
+    /* An upgraded hub must recover the former time limit from the publication alone. */
     CHECK_INT(db_int(store_db(world->hub.store), 0,
                      "SELECT count(*) FROM former_urgency WHERE form = ?1", "s", id),
               1);
@@ -259,7 +261,8 @@ static void test_loans(struct office *office)
               0);
 }
 
-/* A later load could remove it in another form, of which the kept version would say nothing. */
+/* The saved version of a retired object is deleted once the object is restored. A later load could
+ * remove it in a different state, and that version would then be wrong. */
 static void test_restored_object_is_forgotten(struct office *office)
 {
     struct store *hub = office->world.hub.store;

@@ -1,4 +1,5 @@
-/* Rights and privacy, both in the studio and in the hub's rule for edits that no studio made. */
+/* Tests the rights and privacy rules of content editing, both in the editor and in the hub's check
+ * of edit ops that bypass the editor. */
 #include <stdlib.h>
 
 #include "base/scope.h"
@@ -13,7 +14,8 @@
 #define PERSONAL ",'class':'personal'"
 #define OPEN ",'class':'open'"
 
-/* Sends an edit that gives the key this value, or removes it. */
+/* Submits an edit op that sets `key` of a content object to the JSON `value`, or removes the key if
+ * that is NULL. Returns the reason in the verdict. */
 static enum reason send_key(struct office *office, struct editor *editor, const char *kind,
                             const char *id, const char *key, const char *value)
 {
@@ -57,7 +59,8 @@ static void test_forms_are_for_heads(struct office *office)
     CHECK_INT(office_take_back(office, officer, publication), REASON_NO_RIGHT);
     CHECK_INT(office_take_back(office, head, publication), REASON_NONE);
 
-    /* Retiring search words would take them out of the form that names them. */
+    /* An officer may not retire these search words, because that would change the form that names
+     * them. */
     CHECK_INT(office_send(office, officer, NEW("subject", "ladder", "demo", "'zh':'梯子'")),
               REASON_NONE);
     CHECK_INT(send_key(office, head, "request", "property", "subjects", "['ladder']"), REASON_NONE);
@@ -81,7 +84,9 @@ static void test_shared_forms(struct office *office)
     struct object_entry entry;
     CHECK(objects_find(office_studio(&office->hill), CONTENT_REQUEST, id, LANG_EN, &office->arena,
                        &entry));
-    CHECK(entry.is_shared && entry.may_edit && entry.may_retire); /* for her own station */
+    /* The editor lets a station's manager edit or retire a shared form, but only for that station.
+     * Ops that change the shared form itself are refused. */
+    CHECK(entry.is_shared && entry.may_edit && entry.may_retire);
     CHECK_INT(send_key(office, head, "request", id, "line", "'新'"), REASON_NO_RIGHT);
     CHECK_INT(send_removal(office, head, "request", id), REASON_NO_RIGHT);
     CHECK_INT(office_take_back(office, head, publication), REASON_NO_RIGHT);
@@ -98,7 +103,8 @@ static void test_other_stations(struct office *office)
     CHECK_INT(send_removal(office, head, "series", id), REASON_NO_RIGHT);
     CHECK_INT(office_send(office, head, NEW("series", "x", "hill", CLASS)), REASON_NO_RIGHT);
     CHECK_INT(office_send(office, head, NEW("series", "x", "", CLASS)), REASON_BAD_BODY);
-    /* Bookings name an activity or a room by the id alone. */
+    /* An event may not take a room's id, because bookings name an event or a room by the id
+     * alone. */
     CHECK_INT(office_send(office, head, NEW("series", "meeting", "demo", CLASS)), REASON_NO_RIGHT);
     CHECK_INT(send_key(office, head, "series", "clay-time", "name", "{'zh':5,'en':'Five'}"),
               REASON_UNSOUND);
@@ -174,7 +180,8 @@ static void test_confidential_stays(struct office *office)
     CHECK_INT(office_send(office, head, NEW("jot", "legal", "demo", FORM ",'for_staff':true")),
               REASON_NO_RIGHT);
 
-    /* Neither a take-back nor a last day lifts it. */
+    /* Once an event is confidential, it must not become public again when that change is undone or
+     * expires. */
     static const char *const ids[] = {"clay-time", "haircut-nails"};
     for (size_t i = 0; i < 2; i++) {
         office_change(office, head, CONTENT_SERIES, ids[i], "'confidential':true,'shown':'约见'");
@@ -191,7 +198,8 @@ static void test_confidential_stays(struct office *office)
     }
 }
 
-/* The plan was allowed when it was made, but the question has become personal since. */
+/* An edit of a form was allowed when it was scheduled, but the question that it changes has since
+ * been marked as personal, and must stay so. */
 static void test_planned_edit_keeps_privacy(struct office *office)
 {
     struct editor *head = &office->head;

@@ -1,5 +1,6 @@
-/* The check of an edit reads untouched objects only where it needs them. It must still find what
- * the edit breaks in them. The cases are edits of the example content, with ' for ". */
+/* Validating a content edit reads the objects that it does not touch only where it needs them. This
+ * tests that it still finds what the edit breaks in them. The cases are edits of the example
+ * content, with ' for ". */
 #include <string.h>
 
 #include "base/str.h"
@@ -21,7 +22,8 @@
 static struct arena arena;
 static day_number today;
 
-/* Gives the object these members, and creates it if need be. NULL removes it. */
+/* Sets these JSON members on the object `name` in the content, creating the object if necessary. If
+ * `members` is NULL, the object is removed. */
 static void put(json_t *copy, const char *name, const char *members)
 {
     if (members == nullptr) {
@@ -90,7 +92,8 @@ static void test_errors_are_found(const json_t *content)
     }
 }
 
-/* Every offer that leads to an object or to the rooms is also found without its list. */
+/* The editor lists the destinations (offers) that a tile can open. Each one that leads to a content
+ * object or to the rooms must also be found by a single look-up, without building its list. */
 static void test_single_offers_are_those_of_the_lists(const json_t *content)
 {
     size_t found = 0;
@@ -125,7 +128,8 @@ static void test_single_offers_are_those_of_the_lists(const json_t *content)
 
 static const struct {
     const char *name, *members;
-    const char *key, *warning; /* a part of it; NULL: the edit makes sense */
+    /* `warning` is a part of the expected message, or NULL if the edit is valid */
+    const char *key, *warning;
 } sayings[] = {
     {"request/moving-lounge", LIMIT("'2 天内办好'", HOURS("48")), nullptr, nullptr},
     {"request/moving-lounge", LIMIT("'2 小时内回话，2天内办好'", HOURS("48")), nullptr, nullptr},

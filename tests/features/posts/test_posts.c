@@ -1,5 +1,5 @@
-/* A change of post narrows rights at once, sends nobody to her old post, and is put to a manager.
- */
+/* Tests that changing a staff member's post narrows that member's rights at once, sends no more
+ * work or alarms for the old post, and is brought to a manager's attention. */
 #include <string.h>
 
 #include "base/scope.h"
@@ -30,7 +30,7 @@ static const char content[] =
 struct scene {
     struct stage stage;
     struct store *hub;
-    struct clerk sun; /* the officer of g2 */
+    struct clerk sun; /* the community worker of the area g2 */
     struct arena arena;
 };
 #define TEXT(scene, ...) arena_printf(&(scene)->arena, __VA_ARGS__)
@@ -64,7 +64,8 @@ static void begin(struct scene *scene)
     give_post(scene, &scene->sun, "demo", MEMBER_OFFICER, "g2");
 }
 
-/* Stopping the stage also compares the tables with a rebuild. */
+/* Ends the test. stage_stop also checks that rebuilding the tables from the op log gives the same
+ * rows. */
 static void end(struct scene *scene)
 {
     stage_stop(&scene->stage);
@@ -94,7 +95,8 @@ static int count_stale(struct scene *scene, enum mention_kind kind)
     return n;
 }
 
-/* Makes the op at the kiosk, and returns the hub's reason. `id` may be NULL. */
+/* Makes the op at the kiosk, syncs, and returns the reason in the hub's verdict. The op's id is
+ * written to `id` unless that is NULL. */
 static enum reason act(struct scene *scene, const struct clerk *by, enum op_kind kind,
                        const char *members, char id[ALARM_ID_SIZE])
 {
@@ -116,7 +118,7 @@ static enum chain_state judge_rota(struct scene *scene)
     return alarm_chain_judge(&question).links[CHAIN_ROTA].state;
 }
 
-/* The hub and the kiosk must agree. */
+/* Checks that hub and kiosk agree on which phone is on duty at that time. */
 static void expect_on_duty(struct scene *scene, int days_on, int hour, const char *phone)
 {
     struct store *const stores[] = {scene->hub, scene->stage.world.kiosks[0].store};
@@ -155,7 +157,7 @@ static void test_an_alarm_passes_over_an_officer_who_has_moved(void)
     stage_sync(stage);
     CHECK_STR(stage_take_routes(stage), "call " HEAD_MOBILE ", text " HEAD_MOBILE);
     CHECK_INT(judge_rota(&scene), CHAIN_BROKEN);
-    CHECK_INT(count(&scene).places, 2); /* her duties Night and Noon */
+    CHECK_INT(count(&scene).places, 2); /* Liu is still named in two duties, Night and Noon */
     expect_on_duty(&scene, 0, 23, "");
     world_restart_kiosk(&stage->world, 0);
     expect_on_duty(&scene, 0, 23, "");
@@ -179,7 +181,8 @@ static void test_content_that_has_only_her_name(void)
     begin(&scene);
     const char *station =
         TEXT(&scene, "%s", catalogue_find_station(store_catalogue(scene.hub), "demo")->name.zh);
-    /* An account of another station that has never worked here means nothing to this rota. */
+    /* This account of another station has the same name as the duty "Evening". It has never worked
+     * here, so changing its post must not affect this rota. */
     hire_alone(&scene.stage.world, "Evening", MEMBER_OFFICER, "next", &namesake);
     give_post(&scene, &namesake, "next", MEMBER_GREETER, "");
     expect_on_duty(&scene, 0, 19, "010-65529988");
@@ -203,7 +206,8 @@ static void test_content_that_has_only_her_name(void)
     end(&scene);
 }
 
-/* The upgrade finds the same former posts in the log, and sends them to the kiosks. */
+/* The migration to format 41 must find the same former posts of staff in the op log as today's code
+ * records, and send them to the kiosks. */
 static void test_a_move_before_the_upgrade(void)
 {
     struct scene scene;
@@ -266,7 +270,8 @@ static void test_files_leave_with_the_grid(void)
 
     give_post(&scene, &stage->liu, "demo", MEMBER_OFFICER, "");
     CHECK_STR(steward_of(&scene, north), "");
-    CHECK_STR(steward_of(&scene, lent), "liu"); /* She stands in for Sun. */
+    /* Liu keeps this care file, which she holds as Sun's stand-in. */
+    CHECK_STR(steward_of(&scene, lent), "liu");
     struct care_file file;
     CHECK(care_file_find(scene.hub, north, &file) && !care_may(&stage->liu.member, &file));
     CHECK_INT(count(&scene).uncovered, 1);
@@ -276,7 +281,8 @@ static void test_files_leave_with_the_grid(void)
     CHECK_STR(steward_of(&scene, own), "head");
     CHECK_STR(steward_of(&scene, other), "");
 
-    /* The op of an earlier release left the files with her. They are listed all the same. */
+    /* An earlier release's change of post had no `narrows`, and left the care files with the worker
+     * who no longer covers them. They must still be listed for the manager. */
     SCOPED_BUF body = {};
     struct verdict verdict;
     (void)str_copy(scene.sun.member.grids, sizeof scene.sun.member.grids, "g1");
@@ -354,7 +360,8 @@ static void test_a_building_head_leaves_the_team(void)
     CHECK_INT(count_stale(&scene, MENTION_BUILDING), 1);
     CHECK_INT(AT_DEMO(&scene, head, OP_WARDEN_LINK, "'member':'zhou','card':'%s'", card),
               REASON_NONE);
-    CHECK_INT(count(&scene).unlinked, 1); /* Wu is asked about again. */
+    /* The roster card has moved from Wu's account to Zhou's, so Wu's counts as unlinked again. */
+    CHECK_INT(count(&scene).unlinked, 1);
     CHECK_INT(AT_DEMO(&scene, head, OP_WARDEN_LINK, "'member':'%s'", "wu"), REASON_NONE);
     CHECK_INT(review_sum(count(&scene)), 0);
 
@@ -364,9 +371,10 @@ static void test_a_building_head_leaves_the_team(void)
     CHECK_INT(count_elders(&scene, &zhou), 1);
     CHECK_INT(AT_DEMO(&scene, &scene.sun, OP_ROSTER_END, "'person':'%s'", card), REASON_NONE);
     CHECK_INT(count_elders(&scene, &zhou), 0);
-    CHECK_INT(count(&scene).places, 2); /* her charge, and her open account */
+    /* two things still name Zhou: the assigned building, and the open account */
+    CHECK_INT(count(&scene).places, 2);
 
-    /* Wu has a building of her own. */
+    /* Zhou's building cannot be passed to Wu, who already has one. */
     CHECK_INT(AT_DEMO(&scene, head, OP_WARDEN_PASS, "'member':'zhou','to':'%s'", "wu"),
               REASON_NOT_ALLOWED_NOW);
     CHECK_INT(

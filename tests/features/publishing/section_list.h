@@ -9,7 +9,7 @@
 struct listed_section {
     const char *key;
     enum content_kind kind;
-    bool has_date; /* among its keys, at any depth */
+    bool has_date; /* whether any of the section's keys, at any depth, is a date */
 };
 size_t section_list_gather(struct listed_section out[CONTENT_KIND_COUNT]);
 

@@ -1,4 +1,5 @@
-/* What a change of the content leaves dangling, and the warnings before a schedule runs out. */
+/* Tests the warnings about records that a content change leaves without their object, and those
+ * given before a timetable runs out. */
 #include <stdio.h>
 #include <string.h>
 
@@ -74,7 +75,8 @@ static void test_take_back_is_reviewed(void)
     publish_estate(&editor, "");
     editor_do(&editor, "@records back.*");
     CHECK(editor_reads(&editor, "撤回后会这样改") && editor_reads(&editor, "删掉：小区“新苑”"));
-    CHECK(!editor_reads(&editor, "名册里还有")); /* Nobody lived there. */
+    /* No resident lived in this estate, so there is no warning. */
+    CHECK(!editor_reads(&editor, "名册里还有"));
     editor_do(&editor, "back");
     CHECK(catalogue_find_estate(store_catalogue(hub), "e1") == nullptr);
 
@@ -93,7 +95,8 @@ static void test_take_back_is_reviewed(void)
     CHECK(catalogue_find_estate(store_catalogue(hub), "e1") == nullptr);
     CHECK_STR(people_building_words(store_catalogue(hub), LANG_ZH, "e1", 1, &editor.arena),
               "新苑 1 号楼");
-    /* A kiosk keeps no removed estates, and earlier releases kept none. */
+    /* An estate that the store does not know gets a generic name. That can happen because kiosks
+     * and earlier releases keep no removed estates. */
     CHECK_STR(people_building_words(store_catalogue(hub), LANG_EN, "e2", 0, &editor.arena),
               "Removed estate");
     editor_close(&editor);

@@ -31,14 +31,15 @@ class EditingRight(MemberTest):
         self.hub, self.manager = self.own.hub, self.own.client
 
     def save(self, link, changes):
-        """None removes a tick."""
+        """Saves a staff form with these changes. The value None clears a checkbox."""
         page = self.manager.get(link)
         form, = (form for form in page.forms if "role" in form.fields)
         values = {**read_form(page, 'name="role"')[1], **changes}
         return self.manager.submit(form, {k: v for k, v in values.items() if v is not None})
 
     def add(self, member, role, changes=None):
-        """Returns what yizhanctl has printed."""
+        """Adds a staff account, saves its web form with `changes`, and returns what yizhanctl
+        printed about the new account."""
         said = self.hub.ctl("staff", "add", "--id", member, "--name", member, "--role", role,
                             "--station", self.own.id)
         self.save("/counter/admin/staff/" + member, changes or {})
@@ -91,7 +92,8 @@ class EditingRight(MemberTest):
         self.assertNotIn("/off/", text(expect(chen.get("/counter/sessions"), "微课堂")))
         self.assertEqual(count_accepted(), 0)
         self.save("/counter/admin/staff/chen", {"edits.officer": "1"})
-        self.stage.clocks.pass_s(5)  # A form of the same second would count as a second click.
+        # Wait, because a form that is sent in the same second would count as a double click.
+        self.stage.clocks.pass_s(5)
         sheet = chen.get(link)
         self.assertEqual(count_accepted(), 1)
 
@@ -132,12 +134,13 @@ class EditingRight(MemberTest):
         self.assertEqual([row["reason"] for row in self.hub.rows(
             "SELECT reason FROM op WHERE kind = 'edit' AND kiosk <> 'hub'")], ["no_right"])
         self.assertIn(tile, kiosk.start().settled().ids("menu."))
-        if OLDER_BIN:  # An upgrade fetches all accounts again.
+        # After its upgrade the kiosk fetches all accounts again, and so learns who may edit.
+        if OLDER_BIN:
             stage.wait_until(lambda: run_sql(kiosk, "SELECT 1 FROM member WHERE editing = 2"),
                              "the tick")
 
     def start_older_kiosk(self):
-        """It is upgraded when it is started again."""
+        """Returns a kiosk of the older release, which is upgraded when it is started again."""
         with mock.patch.object(self.stage, "programs", OLDER_BIN or stage.BIN):
             kiosk = self.own.start_kiosk()
         if not OLDER_BIN:

@@ -1,5 +1,5 @@
-/* A hub's writer and a reader share their rows. Whatever happens to the content, both must give
- * what their own connection would fetch. */
+/* A hub's writing and reading database connections share one cache of content rows. This tests that
+ * whatever happens to the content, each returns what its own connection would fetch. */
 #include "base/scope.h"
 #include "core/store/database/kept_rows.h"
 #include "features/objects/office.h"
@@ -28,7 +28,8 @@ static struct store *open_beside(struct sharing *sharing, enum store_access acce
     return store;
 }
 
-/* The order of a copy's objects matters too. */
+/* Checks that the cached content of each station equals what the database returns, including the
+ * order of the objects. */
 static void check_copies(struct store *store)
 {
     static const char *const stations[] = {"", "demo", "hill", "nowhere"};
@@ -49,7 +50,8 @@ static void check_copies(struct store *store)
     }
 }
 
-/* The copies must be right before the store has noticed a change, and afterwards. */
+/* Checks the cached content both before the store has noticed a change and afterwards, and that
+ * `page` has this name. */
 static void check_store(struct store *store, const char *page, const char *name)
 {
     check_copies(store);
@@ -98,14 +100,15 @@ static void test_a_held_reader_stays_behind(struct sharing *sharing)
 {
     const char *page = create_page(sharing, &sharing->office.head);
     store_hold(sharing->reader);
-    (void)store_edition(sharing->reader); /* The first query fixes what it sees. */
+    (void)store_edition(sharing->reader); /* The first query fixes the reader's snapshot. */
     (void)rename_page(sharing, page);
     check_store(sharing->reader, page, "甲");
     store_let_go(sharing->reader);
     check_both(sharing, page, "乙");
 }
 
-/* The revision is still the old one while a publication writes its rows. */
+/* Tests the cache while a publication has written its rows but not committed them, so the content's
+ * revision number is still the old one. */
 static void test_uncommitted_rows(struct sharing *sharing)
 {
     const char *page = create_page(sharing, &sharing->office.head);
@@ -123,7 +126,7 @@ static void test_uncommitted_rows(struct sharing *sharing)
     check_both(sharing, page, "甲");
 }
 
-/* yizhanctl writes through a connection of its own. */
+/* Tests the cache when another database connection changes the content, as yizhanctl does. */
 static void test_another_writer(struct sharing *sharing)
 {
     struct test_hub *hub = &sharing->office.world.hub;

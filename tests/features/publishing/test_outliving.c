@@ -75,7 +75,7 @@ static const char *read_page(struct story *story, const char *path)
     return keep_text(story, &text);
 }
 
-/* The name that kiosks are told for a group of items. */
+/* Returns the name that the hub gives kiosks for a stock group of items. */
 static const char *read_stock(struct story *story, const char *group)
 {
     struct stock_row row;
@@ -97,7 +97,8 @@ static const char *read_sheets(struct story *story, const char *station)
 
 /* ---- retiring ---- */
 
-/* Further records, made by the manager or a visitor. */
+/* Further ops, made by the manager or a visitor, whose records refer to the objects that will be
+ * retired. */
 static const struct story_row records[] = {
     {0, OP_LEND, "v", "'ticket':'@A','item':'umbrellas','group':'umbr'", nullptr},
     {0, OP_HAND_OUT, "v", "'item':'winter-parcels','group':'parcel','n':1", "'phone':'1'"},
@@ -130,9 +131,11 @@ static const struct story_row records[] = {
 
 static const struct retirement {
     const char *section;
-    const char *id;    /* NULL: no record names this section, and `warns` says why */
-    const char *warns; /* parts of the warnings before it is published, with | between them */
-    /* After it is published, this answer still has these words. */
+    /* the object to retire; NULL if no record names this section, and `warns` then says why */
+    const char *id;
+    /* parts of the warnings that are expected before publishing, with | between them */
+    const char *warns;
+    /* After the retirement is published, read(argument) must still contain the words in `keeps`. */
     const char *(*read)(struct story *story, const char *argument);
     const char *argument, *keeps;
 } retirements[] = {
@@ -145,7 +148,8 @@ static const struct retirement {
     {"requests", "home-repair", "件没办完", read_matter, "C", "\"may_open\":1"},
     {"estates", "fangji", .warns = "位居民住在那里|1 张海报|楼栋长|1 台设备"},
     {"roads", "wutong-road", .warns = "1 张海报"},
-    /* Only a past year can be retired. test_consequences has the warnings about new days off. */
+    /* Only a past year's calendar can be retired. test_consequences checks the warnings about new
+     * days off. */
     {"calendar", "2026", "", read_matter, "1", "\"due_at\":1800000000"},
     {"staff", "desk", .warns = "1 件事在这位同事手里"},
     {"photos", "lane-lamp", .warns = "墙上还有 1 条用着它"},
@@ -318,7 +322,7 @@ static enum menu_target find_target(enum content_kind kind)
     }
 }
 
-/* The search finds it, and its tile is shown. */
+/* Returns whether the object is on offer, and checks that the search and its tile agree on that. */
 static bool is_offered(const struct look *look)
 {
     struct menu_item tile = {.ref = look->id, .target = find_target(look->kind)};
@@ -386,9 +390,12 @@ static bool has_its_subject(const struct look *look)
 
 static const struct ending {
     const char *section;
-    const char *id;      /* NULL: its dates end nothing, and `members` says why */
-    const char *members; /* are given to the object, which is made if it is missing */
-    const char *last;    /* At noon of this day it is shown, and a day later it is not. */
+    /* the id of the object to test; NULL if no date in this section makes an object expire, and
+     * `members` then says why */
+    const char *id;
+    /* JSON members that are given to the object, which is made if it is missing */
+    const char *members;
+    const char *last; /* The object is shown at noon of this day, and no longer a day later. */
     bool (*is_shown)(const struct look *look);
 } endings[] = {
     {"series", "holiday-care", "{}", "2027-07-30", is_offered},
@@ -584,7 +591,7 @@ static void test_publications_keep_what_they_remove(struct story *story)
     check_has("occasions", read_page(story, "events/month"), "parade");
     check_rebuild(story);
 
-    /* This is what a release would have stored for the same ops. */
+    /* Change the database to what an earlier release would have stored for the same ops. */
     db_run(
         db,
         "UPDATE op SET data = replace(data, ',\"limit\":3', '') WHERE kind IN('edit', 'edit_back')",

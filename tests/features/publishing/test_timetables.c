@@ -1,6 +1,6 @@
-/* A dated change concerns its dates and no others, and the past stays as it happened. Today is
- * Tuesday 24 November 2026. The meeting room is open from 9:00 to 21:00, and the riders' tea is on
- * Wednesdays from 14:30 to 15:00. */
+/* Tests that a timetable change for certain dates affects only those dates, and that the past stays
+ * as it happened. Today is Tuesday 24 November 2026. The meeting room is open from 9:00 to 21:00,
+ * and the riders' tea is on Wednesdays from 14:30 to 15:00. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -39,7 +39,8 @@ static void begin(struct scene *scene)
     scene->hub = scene->world.hub.store;
 }
 
-/* world_stop also checks that a rebuild gives the same tables. */
+/* Ends the test. world_stop also checks that rebuilding the tables from the op log gives the same
+ * rows. */
 static void end(struct scene *scene)
 {
     editor_close(&scene->editor);
@@ -61,7 +62,7 @@ static void go_to(struct scene *scene, const char *minute)
     station_settle(&scene->world);
 }
 
-/* The JSON is written with ' for ". */
+/* Parses JSON that is written with ' for ". */
 static json_t *parse(struct scene *scene, const char *text)
 {
     char *json = arena_strdup(&scene->arena, text);
@@ -71,8 +72,8 @@ static json_t *parse(struct scene *scene, const char *text)
     return json_loads(json, JSON_DECODE_ANY, nullptr);
 }
 
-/* Publishes [[KIND, ID, KEY, VALUE], …] for these days, where NULL is now or for good. Returns the
- * publication's id. */
+/* Publishes [[KIND, ID, KEY, VALUE], …] from the day `first` to the day `last`, where NULL means
+ * from now or for good. Returns the publication's id. */
 static const char *publish(struct scene *scene, const char *changes, const char *first,
                            const char *last)
 {
@@ -135,7 +136,7 @@ static const char *say_plan(struct scene *scene, const struct session_plan *plan
                                              plan->series->bookable.capacity, plan->where.zh);
 }
 
-/* The hub and a kiosk must say the same. */
+/* Describes a session, and checks that the hub and a kiosk describe it alike. */
 static const char *say(struct scene *scene, const char *session)
 {
     struct store *stores[] = {scene->hub, scene->world.kiosks[1].store};
@@ -172,7 +173,8 @@ static size_t count_slots(struct scene *scene, const char *day)
     return shown;
 }
 
-/* Every session of November that has ended before `until`. */
+/* Returns a text that describes every November session of three programmes that has ended before
+ * `until`. */
 static const char *list_past(struct scene *scene, instant until)
 {
     const struct catalogue *catalogue = store_catalogue(scene->hub);
@@ -323,7 +325,7 @@ static void test_an_edit_in_the_middle_of_a_day(void)
     CHECK(str_starts(say(&scene, "meeting.2026-11-25.1100"), "11-25 11:00-11:30"));
     CHECK_INT(count_slots(&scene, "2026-11-25"), 22);
 
-    /* The new time has passed, so today's session keeps the old one. */
+    /* The new start time has already passed today, so today's session keeps the old one. */
     (void)publish(&scene,
                   "[['series','rider-tea','starts','09:00'],['series','rider-tea','ends','09:30']]",
                   nullptr, nullptr);
@@ -335,9 +337,8 @@ static void test_an_edit_in_the_middle_of_a_day(void)
     end(&scene);
 }
 
-/* Moves and notices belong to the timetable of their own dates. */
-/* Exports the hub's content, replaces the first `old` in the files, and checks them as a load does.
- */
+/* Exports the hub's content, replaces the first `old` in each file with `now`, and validates the
+ * files as yizhanctl load does. */
 static enum status load_export(struct scene *scene, const char *old, const char *now)
 {
     struct export_result exported;
@@ -403,7 +404,8 @@ static void test_a_session_moves_into_another_timetable(void)
     CHECK_STR(say(&scene, "rider-tea.2026-11-25"), "11-28 10:00-11:00 15 大厅");
     CHECK_STR(world_state(scene.hub, ticket), "booked");
 
-    /* The retirement removes the move, but the session has begun. */
+    /* Retiring the event also removes the move of this session, but the session has begun and so
+     * keeps its moved time. */
     go_to(&scene, "2026-11-28 10:30");
     (void)publish(&scene, "[['series','rider-tea','']]", nullptr, nullptr);
     CHECK_STR(say(&scene, "rider-tea.2026-11-25"), "11-28 10:00-11:00 15 大厅");
@@ -504,7 +506,8 @@ static void test_an_offline_kiosk_knows_the_plan(void)
     end(&scene);
 }
 
-/* Each edit adds a period. A kiosk gets the recent ones, however many they are. */
+/* Each edit adds a period to the event's timetable history. A kiosk must get the recent periods,
+ * however many they are. */
 static void test_a_kiosk_knows_the_past_after_many_edits(void)
 {
     constexpr int EDITS = 66;
@@ -528,13 +531,15 @@ static void test_a_kiosk_knows_the_past_after_many_edits(void)
     end(&scene);
 }
 
-/* Release 110ee341 passes over the rows of timelines, so it offers today's hours on every date. */
+/* A kiosk of release 110ee341 ignores the rows with past and planned timetables, so it offers
+ * today's hours on every date. */
 static void test_an_older_kiosk_books_across_a_dated_change(void)
 {
     struct scene scene;
     char closed[TICKET_SIZE], open[TICKET_SIZE], moved[TICKET_SIZE];
     begin(&scene);
-    go_to(&scene, "2026-11-24 16:00"); /* The kiosks have been lent their places. */
+    /* By now the hub has lent the kiosks places to book while offline. */
+    go_to(&scene, "2026-11-24 16:00");
     (void)publish(&scene, EARLY_CLOSING, "2026-11-26", "2026-11-27");
     (void)publish(&scene, "[['series','rider-tea','starts','14:00']]", "2026-11-25", "2026-11-25");
     (void)publish(&scene, "[['series','rider-tea','ends','14:45']]", "2026-12-01", nullptr);
@@ -551,7 +556,7 @@ static void test_an_older_kiosk_books_across_a_dated_change(void)
     CHECK_STR(world_state(kiosk->store, open), "booked");
     CHECK_STR(world_state(kiosk->store, moved), "booked");
     CHECK_INT(heard_find_news(scene.world.hub.store, moved) != 0, 1);
-    /* Its op names only the start, 14:30. It has shown today's end, 15:00. */
+    /* The older kiosk's op names only the start, 14:30. That kiosk has shown today's end, 15:00. */
     char body[200];
     struct verdict verdict;
     struct apply_context context = {.arrived_at = scene.world.clock.wall};
@@ -565,7 +570,9 @@ static void test_an_older_kiosk_books_across_a_dated_change(void)
     end(&scene);
 }
 
-/* The booking arrives while its session is off, and the session returns shorter and elsewhere. */
+/* A booking reaches the hub while its session is cancelled, and the session is then reinstated
+ * shorter and in another place. The booking must remember the time and place that the visitor was
+ * shown. */
 static void test_a_late_booking_keeps_what_was_read(void)
 {
     struct scene scene;
@@ -649,7 +656,8 @@ static void test_the_studio_closes_a_room_and_asks_for_a_date(void)
     end(&scene);
 }
 
-/* From next Wednesday the tea begins earlier, and booking still closes at 16:00 the day before. */
+/* From next Wednesday the riders' tea begins earlier, and booking still closes at 16:00 the day
+ * before. */
 static void test_a_deadline_keeps_its_time_of_day(void)
 {
     struct scene scene;
@@ -667,7 +675,8 @@ static void test_a_deadline_keeps_its_time_of_day(void)
     end(&scene);
 }
 
-/* The tea begins at 14:30, and one session is moved to 10:00 on the next day. */
+/* The riders' tea begins at 14:30, and one session is moved to 10:00 on the next day. Its booking
+ * deadline must keep its time of day. */
 static void test_a_moved_session_keeps_the_deadlines_hour(void)
 {
     static const struct {
@@ -676,7 +685,7 @@ static void test_a_moved_session_keeps_the_deadlines_hour(void)
         {"[['series','rider-tea','closes_minutes',1290]]", "2026-12-02 17:00", "17:00"},
         {"[['series','rider-tea','closes_minutes',2730]]", "2026-12-01 17:00", "17:00"},
         {"[['series','rider-tea','closes_minutes',390]]", "2026-12-03 08:00", "8:00"},
-        /* 14:00 would be after the start. */
+        /* The usual closing time of 14:00 would be after the moved session's start. */
         {"[['series','rider-tea','closes_minutes',30]]", "2026-12-03 09:30", "9:30"},
     };
     struct scene scene;

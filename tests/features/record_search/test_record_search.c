@@ -56,7 +56,8 @@ static const char *quote(struct stage *stage, const char *text)
     return json;
 }
 
-/* Returns the op's id. */
+/* Submits an op at this hub's or kiosk's store, with `personal` as its encrypted data unless that
+ * is NULL. Returns the op's id. */
 static const char *submit(struct stage *stage, struct store *store, enum op_kind kind,
                           const char *body, const char *personal)
 {
@@ -110,7 +111,8 @@ static void let_hub_index(struct stage *stage)
     CHECK_INT(count_missing(stage), 0);
 }
 
-/* Fills the last block with other ops, so that the hub stores it. */
+/* Fills the last block of the search index with unrelated ops, so that the hub stores that
+ * block. */
 static void fill_block(struct stage *stage)
 {
     struct store *hub = stage->world.hub.store;
@@ -180,7 +182,7 @@ static const char *count(struct stage *stage, const struct member *member, const
                         results.of[2].n, results.of[3].n);
 }
 
-/* Whether a stored block has this text when it is decrypted. */
+/* Returns whether a stored block of the search index contains this text when it is decrypted. */
 static bool index_has(struct stage *stage, const char *text)
 {
     struct copy_key key;
@@ -227,7 +229,8 @@ static const struct {
     {&head, "yueyue", "0010"},
     {&head, "lunyi", "0001"},
     {&head, "fjxc 3-2-501", "1100"},
-    {&head, "lanfang", "0000"}, /* The name and the estate are two texts. */
+    /* The name and the estate are separate texts, so no match may span both. */
+    {&head, "lanfang", "0000"},
     {&head, "lei", "0000"},
     {&head, "mimi", "0000"},
     {&greeter, "loushui", "0000"},
@@ -253,7 +256,7 @@ static const struct {
     {&head, "Emma Wet", "0100"},
     {&head, "Emma wet", "0000"},
     {&greeter, "Emma Wet", "0000"},
-    /* Rights */
+    /* What each staff role may find */
     {&greeter, "王", "0011"},
     {&greeter, "0021", "0111"},
     {&greeter, "0021 漏水", "0000"},
@@ -286,7 +289,8 @@ static void check_words(struct stage *stage)
     CHECK_STR(run(stage, &head, "小修").of[RECORD_REQUEST].all[0].id, stage->lamp);
 }
 
-/* Every clerk finds the leak by its personal words while it waits, but no longer after this. */
+/* Lets the manager take the request about a leak. While nobody has taken it, all staff of the
+ * station can find it by its personal details; afterwards they cannot. */
 static void take_leak(struct stage *stage)
 {
     CHECK_STR(count(stage, &greeter, "0021 漏水"), "0100");
@@ -298,7 +302,8 @@ static void take_leak(struct stage *stage)
            arena_printf(&stage->arena, "{'ticket':'%s','by':'head'}", stage->leak), nullptr);
 }
 
-/* The same is found before a block is stored, after that, and after a rebuild. */
+/* A search gives the same results before an index block is stored, after that, and after a
+ * rebuild. */
 static void test_words(void)
 {
     static struct stage stage;
@@ -393,7 +398,7 @@ static void test_erasing(void)
     CHECK_STR(count(&stage, &head, "李建华"), "0000");
     CHECK_STR(count(&stage, &head, "汪秀兰 4栋"), "1000");
     pass_erase_days(&stage);
-    /* Nothing but the erasure has run. */
+    /* The words must be gone from the index at once, before the hub has indexed again. */
     CHECK(!index_has(&stage, "漏水") && !index_has(&stage, "李建华"));
     let_hub_index(&stage);
     CHECK(index_has(&stage, "王河") && !index_has(&stage, "漏水") && !index_has(&stage, "乐乐"));
@@ -420,7 +425,7 @@ static void check_steps(struct stage *stage)
     CHECK_STR(count(stage, &head, "楼道灯 阀门"), "0000");
     CHECK_STR(count(stage, &head, "离婚"), "0000");
     CHECK(run(stage, &head, "阀门").of[RECORD_REQUEST].all[0].is_personal);
-    /* The greeter has typed only the note. */
+    /* The greeter may find the request only by the note that she typed herself. */
     CHECK_STR(count(stage, &greeter, "小修 钥匙"), "0100");
     CHECK_STR(count(stage, &greeter, "阀门"), "0000");
     CHECK_STR(count(stage, &greeter, "钥匙 漏水"), "0000");
@@ -428,7 +433,8 @@ static void check_steps(struct stage *stage)
     CHECK_STR(count(stage, &stranger, "钥匙"), "0000");
 }
 
-/* The steps lie in another block than their request. An earlier release wrote the plain one. */
+/* Tests searching the notes that staff typed on a request, which are in another index block than
+ * the request. One note is unencrypted, as an earlier release wrote it. */
 static void test_steps(void)
 {
     static struct stage stage;
@@ -450,7 +456,7 @@ static void test_steps(void)
     fill_block(&stage);
     CHECK(index_has(&stage, "钥匙") && index_has(&stage, "旧话") && !index_has(&stage, "离婚"));
     check_steps(&stage);
-    /* The index of an earlier release has no steps. */
+    /* Imitate the index of an earlier release, which did not cover the notes on requests. */
     db_script(
         store_db(hub),
         "DELETE FROM search_block WHERE id > 0; UPDATE meta SET value = '1' WHERE key = 'search_version'");
@@ -476,7 +482,8 @@ static void test_steps(void)
     end(&stage);
 }
 
-/* The hub gives a care wish its ticket, so the op itself names none. */
+/* Tests erasing a request that was noted as a wish during a care visit. The hub assigns its ticket
+ * number, so the op itself names none. */
 static void test_erasing_a_wish(void)
 {
     static struct stage stage;
@@ -487,7 +494,8 @@ static void test_erasing_a_wish(void)
     begin(&stage);
     struct store *hub = stage.world.hub.store;
     fixture_publish_changed(hub, 3, nullptr, nullptr, quote(&stage, content));
-    fill_block(&stage); /* No other erasure may drop the block of the wish. */
+    /* Start a new index block, so that no other erasure can drop the wish's block. */
+    fill_block(&stage);
     const char *person = arena_printf(&stage.arena, "'by':'head','person':'%s'", stage.wang);
     submit(&stage, hub, OP_CARE_OPEN, arena_printf(&stage.arena, "{%s}", person), nullptr);
     submit(
@@ -523,7 +531,8 @@ static void test_content(void)
     end(&stage);
 }
 
-/* A voice note makes an envelope so large that it follows its op in parts. */
+/* Tests searching a request whose encrypted personal data is so large, as with a voice note, that
+ * the kiosk sends it in parts after the op. */
 static void test_envelope_in_parts(void)
 {
     static struct stage stage;
@@ -541,7 +550,7 @@ static void test_envelope_in_parts(void)
     end(&stage);
 }
 
-/* A database without an index, as after an upgrade. */
+/* Tests searching a database that has no search index yet, as after an upgrade. */
 static void test_catching_up(void)
 {
     static struct stage stage;
@@ -567,7 +576,7 @@ static void test_buildings(void)
 {
     static const char *const labels[] = {"A栋",  "A1栋",    "1-3栋", "1栋",  "3栋",    "甲3号楼",
                                          "三组", "8号之一", "B2",    "东楼", "Block C"};
-    /* Each row has a query and the labels that it must find. */
+    /* Each row has a query and the building labels that it must find. */
     static const char *const sought[][2] = {{"A座", "A栋"},
                                             {"翠湖ａ 幢201", "A栋"},
                                             {"A楼", "A栋"},

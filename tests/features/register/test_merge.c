@@ -1,4 +1,5 @@
-/* Merging two entries on a hub with two kiosks. world_stop compares a rebuild with what is live. */
+/* Tests merging two entries of the register of residents, on a hub with two kiosks. world_stop also
+ * checks that rebuilding the tables from the op log gives the same rows. */
 #include <string.h>
 
 #include <jansson.h>
@@ -33,7 +34,8 @@ struct stage {
     struct op_id last;
 };
 
-/* At the hub. Takes over the body. With a name, the op has an envelope. */
+/* Makes an op at the hub, takes ownership of the body, and returns the reason in the verdict. If
+ * `name` is not NULL, the op carries it as personal data. */
 static enum reason act(struct stage *s, const char *by, enum op_kind kind, json_t *body,
                        const char *name)
 {
@@ -62,7 +64,8 @@ static const char *enter(struct stage *s, const char *estate, const char *name)
     return last_id(s);
 }
 
-/* `more` has further members, and may be NULL. */
+/* Returns an op body that names this person. It is `more` with that member added, or a new object
+ * if `more` is NULL. */
 static json_t *about(const char *person, json_t *more)
 {
     json_t *body = more != nullptr ? more : json_object();
@@ -94,7 +97,7 @@ static enum reason merge(struct stage *s, const char *by, const char *kept, cons
     return act(s, by, OP_RESIDENT, body, "Wang");
 }
 
-/* At the first kiosk, which does not send it yet. Takes over the body. */
+/* Makes an op at the first kiosk, which does not send it yet. Takes ownership of the body. */
 static void make_offline(struct stage *s, enum op_kind kind, json_t *body)
 {
     static struct intent intent;
@@ -193,7 +196,8 @@ static void test_history_follows(void)
     static struct stage s;
     start(&s);
     fill_files(&s);
-    /* A kiosk that has not heard of the merge notes a visit, and then drops the duplicate. */
+    /* A kiosk that has not heard of the merge records a visit to the duplicate, closes its care
+     * file and marks it as moved away. */
     make_offline(&s, OP_CARE_ENTER, about(s.duplicate, make_entry(&s, "visit", "seen")));
     make_offline(&s, OP_CARE_CLOSE, about(s.duplicate, nullptr));
     make_offline(&s, OP_RESIDENT_STATE, about(s.duplicate, json_pack("{ss}", "state", "moved")));
@@ -208,14 +212,16 @@ static void test_history_follows(void)
                   count(&s, s.hub, "care_event", s.duplicate),
               0);
 
-    /* The duplicate's number is not given again, and a second merge takes the first one along. */
+    /* The duplicate's resident number is not reused. After a second merge, a visit to the first
+     * duplicate counts for the final entry. */
     struct person third;
     CHECK(people_find(s.hub, enter(&s, "near", "Weng"), &third) && third.number == 3);
     CHECK_INT(merge(&s, "head", third.id, s.kept, 2), REASON_NONE);
     must(&s, "head", OP_CARE_ENTER, s.duplicate, make_entry(&s, "visit", "seen"));
     CHECK_INT(count(&s, s.hub, "care_entry", third.id), 4);
 
-    /* Four former entries, the present one and the later assessment stay until she is erased. */
+    /* Six envelopes of personal data stay until the resident is erased: four former versions of the
+     * register entries, the present one, and the later care assessment. */
     pass_days(&s, 1);
     CHECK_INT(world_int(s.hub, SEALED), 6);
     must(&s, "head", OP_RESIDENT_STATE, third.id, json_pack("{ss}", "state", "died"));
@@ -225,7 +231,8 @@ static void test_history_follows(void)
     stop(&s);
 }
 
-/* An undone visit has the state worked out again, from the ops and visits of both entries. */
+/* Undoing a visit recomputes the resident's state from the ops and visits of both merged
+ * entries. */
 static void test_undo_after_merge(void)
 {
     static struct stage s;
@@ -265,7 +272,8 @@ static void test_refusals(void)
     stop(&s);
 }
 
-/* The rows as NAME:FLAGS, with a * after a possible duplicate. */
+/* Returns the register's list of residents, as this staff member sees it, with each row as
+ * NAME:FLAGS and a * after a possible duplicate. */
 static const char *say_listing(struct stage *s, const struct clerk *to)
 {
     struct ledger_call call = {.store = s->hub,
@@ -285,7 +293,8 @@ static const char *say_listing(struct stage *s, const struct clerk *to)
     return said;
 }
 
-/* The last op has dropped a block. The listing is the same before and after it is stored again. */
+/* Checks the list of residents after an op that has invalidated one of its cached blocks. It must
+ * be the same before and after the block is cached again. */
 static void expect_listing(struct stage *s, const char *expected)
 {
     CHECK(world_int(s->hub, STORED_BLOCKS) < 2);

@@ -146,7 +146,8 @@ class Register(Station):
         self.assertRegex(text(self.officer.get("/counter/resident/" + self.li2)), "137 ?0000 ?0066")
         self.assertIn("给 2 位居民建好了档案", text(done))
         self.assertEqual(names(done), ["王秀蓝", "李长顺"])
-        # A page from before must not take the files over.
+        # A form for opening care files that another member loaded earlier must not take over the
+        # files that exist by now.
         fill(self.officer, forms[1], "people.open_files", {"f.kinds.monthly-visit": "1"})
         self.assertEqual(self.hub.rows("SELECT steward, kind FROM care_file JOIN care_rhythm"
                                        " USING(person)"),
@@ -216,7 +217,7 @@ class Register(Station):
         his = text(fill(self.officer, page, "people.save", {"f.name": "周小宝"}))
         self.assertRegex(his, "(?s)<h1>周小宝</h1>.*4 号楼 2单元302.*孙玉珍")
         self.assertEqual(self.listed("/list/alike"), ["王秀蓝", "李长顺"])
-        # An officer learns nothing of a namesake in another grid.
+        # A community worker is not told of a resident with the same name in another area.
         page = fill(self.officer, self.officer.get(PEOPLE + "/new/fangji/4"), "people.save",
                     {"f.name": "赵大勇", "f.born": "1940-05-01"})
         self.assertIn("已保存", text(page))

@@ -1,4 +1,5 @@
-/* Staff change a request's kind, merge duplicates, and reopen what a resident has confirmed. */
+/* Tests how staff change a request's kind, merge duplicate requests, and reopen one that its
+ * resident has confirmed as done. */
 #include <string.h>
 
 #include "base/scope.h"
@@ -33,7 +34,8 @@ struct stage {
     struct world world;
     struct clerk head, greeter;
     struct arena arena;
-    char a[TICKET_SIZE], b[TICKET_SIZE]; /* Two leaks; b was filed an hour earlier. */
+    /* the ticket numbers of two requests about leaks; b was filed an hour before a */
+    char a[TICKET_SIZE], b[TICKET_SIZE];
 };
 
 static struct store *hub_of(struct stage *s)
@@ -76,7 +78,7 @@ static void move(struct stage *s, enum op_kind kind, const char *ticket, const c
     CHECK_INT(work(&s->world, &s->head, kind, ticket, words).code, VERDICT_ACCEPTED);
 }
 
-/* All that the holder of a slip is told. */
+/* Returns everything that the holder of a slip is told, as JSON. */
 static const char *told(struct stage *s, struct store *store, const char *ticket)
 {
     SCOPED_BUF json = {};
@@ -170,7 +172,9 @@ static void test_groups_are_merged_whole_and_never_in_a_circle(struct stage *s)
               1);
 }
 
-/* The second arrival is the first one only of the request with the higher number. */
+/* Staff record their arrival twice. The second time is the first arrival only for the request with
+ * the higher ticket number, which was merged in between. A duplicate that is merged later must show
+ * both arrivals. */
 static void test_a_late_duplicate_is_told_each_first_arrival(struct stage *s)
 {
     char late[TICKET_SIZE];
@@ -262,7 +266,8 @@ static void test_work_of_outsiders_and_visits_stand_in_the_way(struct stage *s)
     CHECK_INT(merge(s, s->b, s->a), REASON_VISIT_AGREED);
 }
 
-/* The hub accepted this op before a restore, and now gets it again with its verdict. */
+/* Resubmits an op that the hub had accepted before a restore, and that no longer fits. Checks that
+ * it changes nothing and gives staff a task instead. */
 static void check_set_aside(struct stage *s, enum op_kind kind, const char *ticket,
                             const char *more)
 {
@@ -435,7 +440,8 @@ static void test_a_neighbour_reads_why_and_who_reopened(struct stage *s)
     CHECK(!strstr(told(s, hub_of(s), s->b), WORDS));
 }
 
-/* Returns whether the party of a's job had to be told of a change, and notes that it was. */
+/* Returns whether the outside party of request a's job had to be told of a change, and records that
+ * it was told. */
 static bool tell_party(struct stage *s)
 {
     struct job job;
@@ -458,7 +464,7 @@ static void test_the_party_hears_only_what_a_neighbour_changes(struct stage *s)
     CHECK_INT(merge(s, later, s->a), REASON_NONE);
     CHECK_INT(say(s, OP_WITHDRAW, later, "").reason, REASON_NONE);
     CHECK(!tell_party(s));
-    CHECK_INT(merge(s, s->b, s->a), REASON_NONE); /* It is due an hour earlier. */
+    CHECK_INT(merge(s, s->b, s->a), REASON_NONE); /* Request b is due an hour earlier. */
     CHECK(tell_party(s));
     CHECK_INT(say(s, OP_AGREE, s->b,
                   arena_printf(&s->arena,
@@ -531,7 +537,9 @@ static void test_a_neighbour_has_agreed_to_no_postponement(struct stage *s)
     }
 }
 
-/* A release shared any note that happened to equal a message, and recorded no typed text. */
+/* An earlier release showed a note to the residents of merged requests too if it happened to equal
+ * a standard message, and did not record it as typed text. Rebuilding the tables must give the same
+ * result. */
 static void test_a_note_that_a_release_shared_survives_a_rebuild(struct stage *s)
 {
     struct verdict verdict;
@@ -549,7 +557,7 @@ static void test_a_note_that_a_release_shared_survives_a_rebuild(struct stage *s
     CHECK(world_holds(&s->world));
 }
 
-/* The kiosk accepts it without the hub. */
+/* Files a work order at the kiosk, which accepts it without the hub. */
 static void file_order(struct stage *s, uint32_t serial, char ticket[TICKET_SIZE])
 {
     struct test_kiosk *kiosk = &s->world.kiosks[0];
@@ -619,7 +627,8 @@ int main(void)
         stage.world.clock.wall += HOUR_S;
         CHECK_INT(file_as(&stage.world, "leak", "", "", stage.a).code, VERDICT_ACCEPTED);
         tests[i](&stage);
-        world_stop(&stage.world); /* It checks that a rebuild gives the same tables. */
+        /* world_stop checks that rebuilding the tables from the op log gives the same rows. */
+        world_stop(&stage.world);
         arena_reset(&stage.arena);
     }
     arena_fini(&stage.arena);

@@ -27,7 +27,7 @@ static void test_reopened(struct world *world, const char *id, enum change chang
     CHECK_INT(world_int(world->kiosks[0].store, OWNED), change == STAYS);
 }
 
-/* The officer took it at an offline kiosk, and had left before the hub heard of that. */
+/* The officer took the request at an offline kiosk, and had left before the hub heard of that. */
 static void test_taken_offline(struct world *world)
 {
     struct clerk officer, head;

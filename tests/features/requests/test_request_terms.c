@@ -1,4 +1,5 @@
-/* The terms of request.h and request_sql.h agree, and all readers of requests use them. */
+/* Tests that the C definitions of a request's states and due times (request.h) agree with the SQL
+ * ones (request_sql.h), and that all code that reads requests uses them. */
 #include <stdio.h>
 
 #include "base/scope.h"
@@ -50,7 +51,7 @@ static void test_every_state(struct world *world)
     }
 }
 
-/* `with` is who has it, or NULL if it is closed. */
+/* Checks a request's row. `with` is who has the request, or NULL if it is closed. */
 static void check_row(struct store *store, const char *ticket, const char *with)
 {
     SCOPED_ARENA arena = {};
@@ -124,7 +125,8 @@ static void test_every_move(struct world *world)
     move(world, ticket, OP_WITHDRAW, "", nullptr);
 }
 
-/* The web's list, the API, the kiosk's desk and the metrics give the same answer. */
+/* Checks that the staff web page's list, the API, the kiosk's staff screen and the metrics agree on
+ * the request's due time and on how many requests are overdue. */
 static void check_readers(struct request_reader *reader, const char *ticket, instant due_at,
                           int64_t overdue)
 {
@@ -159,7 +161,8 @@ static void test_a_concern(struct world *world)
     move(world, concern, OP_TAKE, "", "li");
     check_readers(&reader, concern, settle_by, 0);
 
-    /* Nobody owes an answer to a concern that was withdrawn, or whose form is public no more. */
+    /* A request with public deadlines (a concern) needs no first reply once it is withdrawn, or
+     * once its form is no longer public. */
     settle_by = file_as(world, "voice", "g1", "", concern).due_at;
     move(world, concern, OP_WITHDRAW, "", nullptr);
     check_readers(&reader, concern, settle_by, 0);
@@ -169,7 +172,8 @@ static void test_a_concern(struct world *world)
     check_readers(&reader, concern, settle_by, 0);
 }
 
-/* The desk's list is limited, and an unanswered concern must not be the one that is left out. */
+/* The list of requests on the kiosk's staff screen is limited in length. A request with public
+ * deadlines that has no reply yet must not be the one that is left out. */
 static void test_a_long_list(struct world *world)
 {
     char concern[TICKET_SIZE], other[TICKET_SIZE];

@@ -1,4 +1,5 @@
-/* The words that staff type into a ticket's steps: who reads them, and that they go with it. */
+/* Tests who can read the notes that staff type while handling a ticket, and that they are erased
+ * with the ticket's personal data. */
 #include <dirent.h>
 #include <stdio.h>
 #include <string.h>
@@ -24,7 +25,7 @@ struct stage {
     struct world world;
     struct clerk head, greeter;
     struct arena arena;
-    char ticket[TICKET_SIZE]; /* Its envelope is kept for 30 days. */
+    char ticket[TICKET_SIZE]; /* the ticket under test, whose personal data is kept for 30 days */
 };
 
 static struct store *hub_of(struct stage *s)
@@ -91,7 +92,7 @@ static const char *last_note(struct stage *s, const json_t *matter)
                         row_text(json_array_get(events, json_array_size(events) - 1), "note"));
 }
 
-/* On the staff screen of a kiosk that is online. */
+/* Returns the ticket's last note as this clerk reads it on the staff screen of an online kiosk. */
 static const char *read_by(struct stage *s, const struct clerk *clerk)
 {
     json_auto_t *answer = ask_sealed(&s->world, clerk, "matter", s->ticket, "");
@@ -111,7 +112,7 @@ static void move(struct stage *s, enum op_kind kind, const char *words)
     CHECK_INT(work(&s->world, &s->head, kind, s->ticket, words).code, VERDICT_ACCEPTED);
 }
 
-/* As a program of an earlier release makes it. */
+/* Makes an op on the ticket with its note unencrypted, as an earlier release does. */
 static void move_plainly(struct stage *s, enum op_kind kind, const char *more)
 {
     CHECK_INT(world_do(hub_of(s), &s->world.hub.env, kind, s->ticket, more, PROOF_GENUINE).code,
@@ -157,7 +158,8 @@ static void test_words_are_encrypted_until_they_go_with_their_request(struct sta
     CHECK_INT(world_int(hub_of(s), "SELECT count(*) FROM op WHERE kind = 'read'"), 0);
     CHECK_STR(read_by(s, &s->head), WORDS);
     CHECK_INT(world_int(hub_of(s), "SELECT count(*) FROM op WHERE kind = 'read'"), 1);
-    /* An older kiosk shows the row's note as it is. */
+    /* The row that is sent to kiosks has a placeholder instead of the typed note, because an older
+     * kiosk displays that row's note as it is. */
     CHECK_INT(db_int(store_db(hub_of(s)), 0, "SELECT count(*) FROM feed WHERE instr(body, ?1) > 0",
                      "s", text_get(LANG_ZH, MSG_TYPED_WAITING)),
               1);
@@ -213,7 +215,7 @@ static void test_words_that_arrive_after_the_erasure(struct stage *s)
     s->world.clock.wall += HOUR_S;
     world_settle(&s->world);
     check_is_gone(s);
-    /* Later words have the request's days to themselves. */
+    /* A note that is typed after the erasure gets a full retention period of its own. */
     move(s, OP_DONE, WORDS);
     let_days_pass(s, 29);
     CHECK_STR(at_hub(s), WORDS);
@@ -258,7 +260,8 @@ static void test_a_request_without_an_envelope(struct stage *s)
     CHECK_INT(world_int(hub_of(s), "SELECT count(box) FROM envelope"), 0);
 }
 
-/* The database is put into the state in which an earlier release left it. */
+/* Puts the database into the state in which an earlier release left it, and checks that the upgrade
+ * removes the notes of tickets that were already erased. */
 static void test_an_upgrade_removes_the_words_of_erased_records(struct stage *s)
 {
     move_plainly(s, OP_REFUSE, OLD_MOVE(WORDS));
@@ -310,7 +313,8 @@ int main(void)
         hire(&stage.world, "wang", MEMBER_GREETER, "demo", &stage.greeter);
         file(&stage.world, stage.ticket);
         tests[i](&stage);
-        world_stop(&stage.world); /* It checks that a rebuild gives the same tables. */
+        /* world_stop checks that rebuilding the tables from the op log gives the same rows. */
+        world_stop(&stage.world);
         arena_reset(&stage.arena);
     }
     arena_fini(&stage.arena);

@@ -124,7 +124,8 @@ void submit(struct stage *s, enum op_kind kind, const char *body, const struct e
     world_hub_time(&s->world);
 }
 
-/* A visitor at the kiosk gets a ticket. `choice` is how they want to be notified. */
+/* Makes a visitor's op with a new ticket number, and returns that number. `choice` is how the
+ * visitor wants to be notified. */
 const char *visit(struct stage *s, enum op_kind kind, const char *members, const char *phone,
                   const char *choice)
 {
@@ -173,7 +174,8 @@ void set_session(struct stage *s, enum op_kind kind, const char *session)
 
 /* ---- what goes out ---- */
 
-/* Sends what is due, gives each message this outcome, and describes them one to a line. */
+/* Sends the notifications that are due, gives each this outcome, and returns their descriptions,
+ * one per line. */
 const char *send_as(struct stage *s, enum messaging_outcome outcome)
 {
     struct delivery out[DELIVERIES_MAX];

@@ -1,5 +1,5 @@
-/* A hub with a virtual clock and a provider whose answers the test makes up. The clock begins on
- * Tuesday 24 November at 9:00, and every session starts at 10:00. */
+/* A test hub with a virtual clock and a text message provider whose responses the test invents. The
+ * clock begins on Tuesday 24 November at 9:00, and every session starts at 10:00. */
 #ifndef FEATURES_RESIDENT_TEXTS_STAGE_H
 #define FEATURES_RESIDENT_TEXTS_STAGE_H
 
@@ -18,7 +18,9 @@ struct stage {
     struct arena arena;
     int64_t revision;
     uint32_t tickets;
-    enum messaging_pickup reply; /* If it is set, the provider can be asked, and replies this. */
+    /* If set, the hub can ask the provider whether a text message was delivered, and gets this
+     * reply. */
+    enum messaging_pickup reply;
 };
 
 void publish(struct stage *s, const char *starts);

@@ -1,4 +1,5 @@
-/* The list of people to tell compares with what each person was last told. */
+/* Tests that the list of people to notify compares the present facts with what each person was last
+ * told. */
 #include <string.h>
 
 #include "base/str.h"
@@ -12,7 +13,8 @@
 #define TOLD ",\"note\":\"told\""
 #define UNREACHED ",\"note\":\"unreached\""
 
-/* Publishes the one activity, and what `more` adds to the content. */
+/* Publishes content with one daily event, yoga, at this time and place. `more` is JSON with further
+ * content objects. */
 static void plan(struct stage *s, const char *starts, const char *where, const char *more)
 {
     s->world.clock.wall++;
@@ -112,7 +114,9 @@ static void test_one_call_for_one_person(struct stage *s)
     plan(s, "16:00", "大厅", ADVICE("15:00"));
     act(s, OP_TELL, first, old);
     CHECK_INT(to_phone(s), 3);
-    act(s, OP_TELL, first, TOLD); /* A released kiosk shows one booking at a time. */
+    /* When a kiosk of an earlier release records that a resident was told, that covers only one
+     * booking, because that kiosk shows one at a time. */
+    act(s, OP_TELL, first, TOLD);
     CHECK_INT(to_phone(s), 2);
     act(s, OP_TELL, first, TOLD ",\"to\":\"demo\"");
     CHECK_STR(the_one(s).ticket, secret);
@@ -135,12 +139,12 @@ static void test_the_session_passes(struct stage *s)
     book(s, YOGA, MOBILE, "");
     plan(s, "10:00", "大厅", change(s, "2026-11-25", ""));
     CHECK_STR(send_at(s, at(2, 9)), "");
-    CHECK(!the_one(s).is_over); /* She is still going to come tomorrow. */
+    CHECK(!the_one(s).is_over); /* The resident still expects to come tomorrow. */
     CHECK_STR(send_at(s, at(4, 9)), "");
     CHECK(the_one(s).is_over);
     CHECK_STR(send_at(s, at(20, 9)), "");
     CHECK(the_one(s).is_over);
-    CHECK_STR(send_at(s, at(40, 9)), ""); /* Her number is erased. */
+    CHECK_STR(send_at(s, at(40, 9)), ""); /* By now the resident's phone number is erased. */
     CHECK_INT(to_phone(s), 0);
 }
 
@@ -166,7 +170,7 @@ static void test_another_place(struct stage *s)
     CHECK((the_one(s).news & TERM_PLACE) != 0);
     CHECK_STR(send_now(s), "text " MOBILE " session_relocated 瑜伽 11月28日 10:00 二楼教室");
     CHECK_INT(to_phone(s), 0);
-    /* A provider may cut a long name. */
+    /* A provider may cut a long place name short, so staff must still tell the resident. */
     plan(s, "10:00", "剧团小院排练厅", change(s, "2026-11-28", ""));
     CHECK_STR(send_now(s), "text " MOBILE " session_relocated 瑜伽 11月28日 10:00 剧团小院排练厅");
     CHECK((the_one(s).news & TERM_PLACE) != 0);
@@ -224,7 +228,8 @@ static void test_an_undelivered_text_tells_nobody(struct stage *s)
     CHECK_STR(send_at(s, at(0, 10)), "");
     act(s, OP_TELL, ticket, TOLD);
 
-    /* The slip is right again, but she still believes what staff have told her. */
+    /* The session is back at the time on the slip, but the resident still believes the changed time
+     * that staff gave. */
     plan(s, "10:00", "大厅", "");
     text_and_learn(s, MESSAGING_UNDELIVERED);
     CHECK_INT(the_one(s).known.comes_at, at(3, 15));
@@ -236,7 +241,7 @@ static void test_an_undelivered_text_tells_nobody(struct stage *s)
     CHECK_STR(send_at(s, at(0, 11)), "");
     CHECK_INT(to_phone(s), 0);
 
-    /* Staff have reached her before the failure is reported. */
+    /* Staff reach the resident before the text's failure is reported. */
     set_session(s, OP_SESSION_OFF, YOGA);
     text_and_learn(s, MESSAGING_PENDING);
     act(s, OP_TELL, ticket, TOLD);

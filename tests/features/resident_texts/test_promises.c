@@ -1,4 +1,4 @@
-/* A booking keeps its day, hours and place, or its holder is told. */
+/* Tests that a booking keeps its day, hours and place, or else its holder is told. */
 #include "base/str.h"
 #include "core/i18n/msg/bookings.h"
 #include "core/store/internal.h"
@@ -27,7 +27,8 @@ static const char *or_else(const char *text, const char *usual)
     return text != nullptr ? text : usual;
 }
 
-/* The usual timetable has yoga from 10:00 to 11:30, and a hall in slots of an hour. */
+/* Publishes the timetable `t`. By default it has yoga from 10:00 to 11:30, and a hall that is
+ * booked in slots of an hour. */
 static void plan(struct stage *s, struct timetable t)
 {
     s->world.clock.wall++;
@@ -103,7 +104,7 @@ static void test_a_new_end_is_told(struct stage *s)
     plan(s, (struct timetable){.starts = "15:00", .ends = "17:00"});
     CHECK_STR(send_now(s), "text " MOBILE " session_retimed 瑜伽 11月27日 15:00 17:00");
     CHECK_INT(to_phone(s), 0);
-    /* The text about a place has no end. */
+    /* The text about a new place does not give the end time, so staff must still tell that. */
     plan(s, (struct timetable){.starts = "15:00", .ends = "16:00", .where = "广场"});
     CHECK_STR(send_now(s), "text " MOBILE " session_relocated 瑜伽 11月27日 15:00 广场");
     CHECK((the_one(s).news & TERM_END) != 0);
@@ -244,7 +245,7 @@ static void test_slots_of_another_length(struct stage *s)
     CHECK_STR(look(s, half), "booked 16:30–18:00");
     CHECK_STR(look(s, late), "called_off 17:30–18:00");
     CHECK_INT(to_phone(s), 5);
-    /* The room is another party's by now. */
+    /* Another party has the room by now, so the cancelled booking does not return. */
     plan(s, (struct timetable){.slot_minutes = 30});
     CHECK_STR(look(s, half), "booked 16:30–18:00");
     CHECK_STR(look(s, late), "called_off 17:30–18:00");
@@ -325,7 +326,8 @@ static void test_a_larger_party_after_closing(struct stage *s)
     CHECK_INT(held_say_refusal(held_judge(&held, &info, 2, source.now).reason), MSG_SESSION_CLOSED);
 }
 
-/* The op of an earlier release has no step. It changes the end without an event. */
+/* A session change by an earlier release must replay as it did then: it changes the booking's end
+ * without adding an event to the ticket's history. */
 static void test_an_old_op_replays_as_before(struct stage *s)
 {
     const char *ticket = book(s, YOGA, MOBILE, "");
@@ -363,7 +365,9 @@ int main(void)
         start(&stage, tests[i].ways);
         plan(&stage, (struct timetable){});
         tests[i].run(&stage);
-        stop(&stage); /* checks that places add up and that a rebuild agrees */
+        /* also checks that the places add up, and that rebuilding the tables from the op log gives
+         * the same rows */
+        stop(&stage);
     }
     return check_done();
 }

@@ -1,4 +1,5 @@
-/* The texts that residents get after staff have merged their requests, or changed the kind. */
+/* Tests the text messages that residents get after staff have merged their requests, or changed a
+ * request's kind. */
 #include "base/scope.h"
 #include "core/store/records/query.h"
 #include "features/jobs/job.h"
@@ -22,7 +23,7 @@ static struct pair merge_two(struct stage *s)
     return pair;
 }
 
-/* Each gets this text once, in any order, and nothing else is sent. */
+/* Checks that both residents get this text once, in any order, and that nothing else is sent. */
 static void expect_both(struct stage *s, const char *text)
 {
     const char *own = arena_printf(&s->arena, "text " MOBILE " %s", text);
@@ -76,7 +77,8 @@ static void test_she_who_has_withdrawn_hears_no_more(struct stage *s)
     CHECK_STR(send_now(s), "text " NEIGHBOUR " request_taken 报修");
 }
 
-/* The text about the taking waits for the morning, and must not name the earlier kind then. */
+/* The text message that a request was taken is held until the morning. The request has become
+ * confidential by then, so the text must not name its earlier kind. */
 static void test_a_kind_that_becomes_confidential_is_not_named(struct stage *s)
 {
     s->world.clock.wall = at(0, 21);

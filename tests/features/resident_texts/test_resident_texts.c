@@ -1,4 +1,4 @@
-/* What residents are sent. */
+/* Tests the text messages that the hub sends to residents. */
 #include <stdlib.h>
 
 #include "base/scope.h"
@@ -33,7 +33,8 @@ static void test_a_request_from_taken_to_done(struct stage *s)
     CHECK_STR(send_now(s), "text " MOBILE " visit_agreed 报修 11月25日 14:00 16:00");
     act(s, OP_DONE, ticket, ",\"note\":\"ok\"");
     CHECK_STR(send_now(s), "text " MOBILE " request_done 报修");
-    CHECK(world_holds(&s->world)); /* It rebuilds the tables. */
+    /* world_holds rebuilds the tables from the op log and checks that they are unchanged. */
+    CHECK(world_holds(&s->world));
     CHECK_STR(send_now(s), "");
 }
 
@@ -279,7 +280,8 @@ static void test_the_member_who_was_coming_leaves(struct stage *s)
     CHECK_INT(agreed_on_page(s, visited), 0);
     hire_alone(&s->world, "wang", MEMBER_HEAD, "demo", &clerk);
     act(s, OP_TAKE, visited, "");
-    /* The closed account knew her password, so she has a new one to read. */
+    /* The staff member whose account has ended knew the password that identifies the home visitor,
+     * so the resident is sent a new one. */
     CHECK_STR(send_now(s), "text " MOBILE " neutral_news\ntext " MOBILE
                            " visit_agreed 报修 11月25日 14:00 16:00");
     CHECK_INT(agreed_on_page(s, visited), at(1, 14));
@@ -288,7 +290,8 @@ static void test_the_member_who_was_coming_leaves(struct stage *s)
     CHECK_STR(send_now(s), "");
 }
 
-/* The taking and the agreement have used up the day's two texts. */
+/* The texts that the request was taken and that a visit was agreed use up the day's limit of two,
+ * so the text about the visit's cancellation must wait. */
 static void test_a_cancelled_visit_waits_for_the_limit(struct stage *s)
 {
     struct verdict verdict;
@@ -394,7 +397,8 @@ static void test_everybody_else_stays_on_the_list(struct stage *s)
     CHECK_STR(send_now(s), "text " MOBILE " neutral_news");
     CHECK_INT(to_phone(s), 4);
     CHECK_STR(send_at(s, at(0, 12)), "");
-    /* The first text may have arrived, so it has to be taken back. */
+    /* The text about the cancellation may have arrived, so a second one must say that the session
+     * takes place. */
     set_session(s, OP_SESSION_ON, YOGA);
     CHECK_STR(send_now(s), "text " MOBILE " session_held 微课堂防诈骗入门 11月27日 10:00");
 }
@@ -404,7 +408,7 @@ static void test_what_became_untrue_is_not_sent(struct stage *s)
     const char *ticket = book(s, YOGA, MOBILE, "");
     set_session(s, OP_SESSION_OFF, YOGA);
     set_session(s, OP_SESSION_ON, YOGA);
-    /* She may have read on her phone that it was off. */
+    /* The resident may have read on a phone that the session was cancelled. */
     CHECK_STR(send_now(s), "text " MOBILE " session_held 微课堂防诈骗入门 11月27日 10:00");
     publish(s, "14:00");
     publish(s, "15:00");
@@ -423,7 +427,9 @@ static void test_places_from_the_waiting_list(struct stage *s)
     const char *first = book(s, YOGA, "13800000002", "");
     book(s, YOGA, MOBILE, "");
     act(s, OP_CANCEL, first, "");
-    publish(s, "15:00"); /* The resident has not heard of the place yet. */
+    /* The resident has not yet been told of getting a place from the waiting list, so one text
+     * covers both that and the new time. */
+    publish(s, "15:00");
     CHECK_STR(send_now(s), "text " MOBILE " place_given 微课堂防诈骗入门 11月27日 15:00");
     CHECK_INT(to_phone(s), 0);
     first = book(s, "asked.2026-11-27", "13800000002", "");
@@ -456,8 +462,8 @@ static void test_one_text_for_a_slip_with_several_dates(struct stage *s)
 static void test_without_a_channel_and_after_adding_one(struct stage *s)
 {
     book(s, YOGA, MOBILE, "");
-    book(s, YOGA, "13800000002", "");              /* This resident only waits. */
-    book(s, "yoga.2026-11-25", "13800000003", ""); /* This one is for tomorrow. */
+    book(s, YOGA, "13800000002", "");              /* This resident is only on the waiting list. */
+    book(s, "yoga.2026-11-25", "13800000003", ""); /* This booking is for tomorrow. */
     book(s, "yoga.2026-11-28", "13800000004", "");
     set_session(s, OP_SESSION_OFF, "yoga.2026-11-28");
     CHECK_INT(to_phone(s), 1);
@@ -502,7 +508,8 @@ static void test_loans_that_fall_due(struct stage *s)
     CHECK_STR(send_now(s), "text " MOBILE " loan_due 轮椅 11月27日 23:59");
 }
 
-/* A loan at the PC has no kiosk that would tell its station. */
+/* Tests the reminder for a loan that staff entered on the web page. Such a loan has no kiosk from
+ * which its station could be derived. */
 static void test_a_loan_at_the_pc(struct stage *s)
 {
     SCOPED_BUF personal = {};

@@ -1,4 +1,5 @@
-"""The manual gives every template that the hub sends, with the code's variables."""
+"""Tests that the manual gives every text message and call template that the hub sends, with the
+same variables as the code."""
 
 import pathlib
 import re
@@ -21,17 +22,21 @@ VARIABLE = r"\$\{(\w+)\}"
 
 class TemplatesTest(unittest.TestCase):
     def test_names_and_variables(self):
-        """The order counts, because the manual tells Tencent's users to number the variables."""
+        """The order of a template's variables must match too, because the manual tells Tencent's
+        users to number them."""
         self.assertEqual(len(CODE), len(re.findall(r" X\(", HEADERS.replace("X(CONSTANT", ""))))
         self.assertEqual(len(WORDINGS), len(ROW.findall(MANUAL)))
         given = {name: re.findall(VARIABLE, wording) for name, wording in WORDINGS.items()}
-        # The manual says that these calls have the wording of their texts.
+        # The manual says that each call to an outside partner has the wording of the matching text
+        # message.
         given |= {name + "_call": given[name] for name in WORDINGS if name.startswith("party_")}
-        given["staff_alarm_call"] = given["staff_alarm"]  # It is not to be registered any more.
+        # The manual no longer asks for this template to be registered, but the code still knows it.
+        given["staff_alarm_call"] = given["staff_alarm"]
         self.assertEqual(given, CODE)
 
     def test_none_asks_for_a_slip(self):
-        """A resident who booked by phone or by calling has none."""
+        """No text message may ask for a printed slip, because a resident who booked on a phone or
+        by calling has none."""
         self.assertIn("session_reminder", RESIDENTS)
         for name, wording in RESIDENTS.items():
             self.assertNotIn("小票", wording, name)
@@ -45,7 +50,8 @@ class TemplatesTest(unittest.TestCase):
         texts = (ROOT / "assets/lang/messages/zh.po").read_text("utf-8")
         shown = {name: text for group in ("wording", "parted") for name, text
                  in re.findall(rf'"template_{group}\.(\w+)"\nmsgstr "(.+)"', texts)}
-        del shown["staff_alarm_call"]  # The page lists it only for a channel that has it.
+        # The page lists this template only for a channel that has it.
+        del shown["staff_alarm_call"]
         self.assertEqual(shown, {name: re.sub(VARIABLE, "$", wording)
                                  for name, wording in WORDINGS.items()})
 
@@ -59,7 +65,8 @@ class TemplatesTest(unittest.TestCase):
         account = self.enterContext(MessagingServer()).add("aliyun")
         for name, wording in WORDINGS.items():
             self.assertNotRegex(wording, VARIABLE * 2)
-            if not name.endswith(("_call", "_over")):  # An all-clear is never a call.
+            # The message that an alarm is over is never a call.
+            if not name.endswith(("_call", "_over")):
                 account.register(name, "call", WORDINGS.get(name + "_short_call", wording))
         for wording in "${station}在${time}有${what}", "请在${date}${time}前":
             self.assertRaises(ValueError, account.register, "old", "call", wording)

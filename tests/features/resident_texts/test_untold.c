@@ -1,4 +1,5 @@
-/* What makes a row on the list of people to tell, at a station without texts. */
+/* Tests which changes put a resident on staff's list of people to notify, at a station that sends
+ * no text messages. */
 #include <stdlib.h>
 
 #include <jansson.h>
@@ -156,7 +157,8 @@ static bool happens(uint64_t *random, int percent)
     return (int)((*random >> 33) % 100) < percent;
 }
 
-/* The holder reads half of the messages by herself. */
+/* Sends a staff message to a ticket's holder. Half of the time the holder reads it, and so needs no
+ * phone call. */
 static void write_to(struct stage *s, uint64_t *random, enum op_kind kind, const char *ticket)
 {
     act(s, kind, ticket, ",\"note\":\"x\"");
@@ -176,8 +178,9 @@ static size_t ring_everybody(struct stage *s)
     return people;
 }
 
-/* Each day has 5 requests, 70 % of them with a number and each with 1.5 messages, and 20 bookings
- * of which 3 % change. Unchanged bookings make no rows, so the test leaves them out. */
+/* Simulates a month, and checks that the list of people to notify gets few rows a day. Each day has
+ * 5 requests, 70 % of them with a phone number and each with 1.5 messages, and 20 bookings of which
+ * 3 % change. Unchanged bookings make no rows, so the test leaves them out. */
 static void test_a_month_has_few_rows_a_day(struct stage *s)
 {
     const char *open[REQUESTS_A_DAY] = {nullptr};
@@ -213,7 +216,8 @@ static void test_a_month_has_few_rows_a_day(struct stage *s)
 
 #define UNREACHED ",\"note\":\"unreached\""
 
-/* Each history tries to ring one holder eight times, with gaps around the hour. */
+/* Tests that unanswered calls do not take a ticket's holder off the list of people to notify too
+ * early. Each random history calls one holder eight times, with gaps of up to an hour. */
 static void test_nobody_drops_off_untold(struct stage *s)
 {
     constexpr int HISTORIES = 12;
@@ -248,7 +252,9 @@ static void test_nobody_drops_off_untold(struct stage *s)
         s->world.clock.wall = at(3 * history + 2, 9);
         CHECK(HAS(read_list(s), ticket));
         s->world.clock.wall = at(3 * history + 2, 23);
-        CHECK_INT(HAS(read_list(s), ticket), counted < 3); /* The others are owed an apology. */
+        /* A holder with fewer than three counted calls stays listed after the session, and is owed
+         * an apology. */
+        CHECK_INT(HAS(read_list(s), ticket), counted < 3);
         folded += counted >= 3;
         tell_all(s, ticket);
         CHECK(guest_list_unaware(s->store, session, &s->arena) == nullptr);
@@ -267,7 +273,8 @@ static void test_a_result_stays_folded_until_it_is_told(struct stage *s)
     }
     s->world.clock.wall = at(20, 10);
     CHECK(HAS(read_list(s), "\"is_folded\":1"));
-    /* Other news unfolds her, and the one call is in the history of both tickets. */
+    /* A further change moves the resident out of the collapsed part of the list of people to
+     * notify, and the one call appears in the history of both tickets. */
     const char *class = book(s, "yoga.2026-12-16", MOBILE, "");
     set_session(s, OP_SESSION_OFF, "yoga.2026-12-16");
     CHECK(HAS(read_list(s), repair) && !HAS(read_list(s), "\"is_folded\":1"));
@@ -294,7 +301,9 @@ static size_t count_own_calls(struct stage *s, const char *member)
     return guest_list_own_calls(s->store, member, s->world.clock.wall, &rows);
 }
 
-/* A greeter may open only her own requests. A kiosk hands all over, and a browser each row. */
+/* A greeter may open only her own requests, so the calls that she still owes residents must be
+ * passed on at a hand-over. A kiosk hands over all of them at once, and a browser one row at a
+ * time. */
 static void test_the_call_about_a_closed_request_is_handed_over(struct stage *s)
 {
     struct clerk li, zhao;
@@ -359,7 +368,8 @@ static size_t count_anew(struct stage *s, const char *member)
     return n;
 }
 
-/* The count keeps a long list across commits. The clock stands still, so no new minute helps it. */
+/* Counting the people to notify caches a long list across commits, and must still be right after
+ * each change. The clock stands still, so the cache never expires by time. */
 static void test_a_long_list_is_counted_right_after_each_change(struct stage *s)
 {
     constexpr int PEOPLE = 90;
@@ -380,7 +390,7 @@ static void test_a_long_list_is_counted_right_after_each_change(struct stage *s)
             tell_all(s, tickets[i]);
         } else if (i % MOVES == 2) {
             act(s, OP_TAKE, tickets[i], "");
-        } else if (i % MOVES == 3) { /* She looks at her ticket, which is no op. */
+        } else if (i % MOVES == 3) { /* The resident looks at the ticket, which makes no op. */
             CHECK_INT(store_begin(s->store), OK);
             heard_record(s->store, tickets[i], TERM_REPLIES, s->world.clock.wall);
             CHECK_INT(store_commit(s->store), OK);

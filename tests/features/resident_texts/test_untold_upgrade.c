@@ -1,5 +1,6 @@
-/* Format 56 keeps what 0.8 knew to be untold, and nothing else becomes news. The test makes the
- * events with today's code, and writes the rows that 0.8 kept beside them. */
+/* Tests that after the migration to database format 56, the list of people to notify has what
+ * release 0.8 knew to be untold, and nothing else. The test makes the ticket events with today's
+ * code, and writes the rows that 0.8 kept beside them. */
 #include "base/str.h"
 #include "core/migrations/migrations.h"
 #include "core/store/internal.h"

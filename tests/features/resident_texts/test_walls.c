@@ -1,4 +1,5 @@
-/* What a wisher, a donor and a follower are sent, and what their tickets' pages say on a phone. */
+/* Tests the text messages and phone ticket pages of the users of public boards: a resident with a
+ * wish, the donor who claims it, and the follower of a topic. */
 #include "base/str.h"
 #include "core/crypto/ticket.h"
 #include "core/store/internal.h"
@@ -143,7 +144,8 @@ static void test_nobody_apologises_for_a_lapse_or_a_long_wait(struct scene *scen
     open_page(scene, scene->source, "");
     CHECK(shows(scene, "<h1>POSTED") && !shows(scene, "超过约定时间"));
 
-    /* A date that staff name is a promise again. */
+    /* Once staff postpone the posted request to a specific date, its page shows a due date
+     * again. */
     act(&scene->s, OP_DELAY, scene->source,
         arena_printf(&scene->s.arena, ",\"note\":\"x\",\"number\":%lld",
                      (long long)at(POSTING_DUE_DAYS + 5, 15)));
@@ -220,7 +222,8 @@ static void test_a_follower_is_no_work_and_can_stop(struct scene *scene)
     end(scene);
 }
 
-/* From its filing to the erasure of its envelope; 0: no erasure is planned. */
+/* Returns the days from a request's filing to the erasure of its personal data, or 0 if no erasure
+ * is planned. */
 static int64_t days_kept(struct stage *s, const char *ticket)
 {
     return db_int(s->store->db, -1,

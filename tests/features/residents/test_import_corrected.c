@@ -1,5 +1,5 @@
-/* An office keeps its old table. Whatever staff have corrected since, importing it again neither
- * doubles a resident, nor brings her back, nor undoes a correction. */
+/* Tests importing an office's old table of residents again. Whatever staff have corrected since,
+ * that must not duplicate a resident, bring back a removed one, or undo a correction. */
 #include <jansson.h>
 
 #include "base/scope.h"
@@ -27,7 +27,8 @@ struct scene {
     struct world world;
     struct store *hub;
     struct clerk head;
-    const char *choices; /* for the next import */
+    /* the manager's decisions about doubtful rows in the next import, such as "+2" or "-3" */
+    const char *choices;
     struct arena arena;
 };
 
@@ -93,7 +94,8 @@ static void write_entry(struct scene *s, const struct person *was, const char *n
           person_details_json(&(struct person_details){.name = name, .room = room}));
 }
 
-/* Returns her number afterwards. */
+/* Corrects the first resident's entry in the given way, and returns that resident's number in the
+ * register afterwards. */
 static int32_t correct(struct scene *s, enum correction how)
 {
     struct person first = find(s, 1);
@@ -162,7 +164,9 @@ static const char *try_again(struct scene *s, const char *table)
     return plan.lines[IMPORT_NEW].n > 0 ? "added" : "not added";
 }
 
-/* `is_old`: an earlier release has made the correction, and has kept nothing of her former name. */
+/* Imports the table, corrects its resident, and checks what a second import does. With `is_old`,
+ * the correction is as an earlier release made it, which kept nothing of the resident's former
+ * name. */
 static void check_case(const char *table, enum correction how, enum fate fate, bool is_old)
 {
     struct scene s = {};
@@ -254,7 +258,7 @@ static void test_a_newer_table_changes_only_what_staff_have_left_alone(void)
     s.choices = "+2";
     CHECK_STR(try_again(&s, newest), "changed");
     s.choices = nullptr;
-    /* Release 0.9 kept no marks of values. */
+    /* Release 0.9 kept no hashes of former values. */
     world_int(s.hub, "UPDATE resident_copy SET value_marks = ''");
     CHECK_STR(try_again(&s, newer), "doubted");
     end(&s);
@@ -284,7 +288,8 @@ static void test_a_namesake_in_another_building(void)
     CHECK_STR(try_again(&s, HEADER "孙立秋,east 2-301,13800000009,1950\n"), "doubted");
     CHECK_STR(try_again(&s, HEADER "孙立秋,east 2-301,,1980-01-02\n"), "added");
     CHECK_STR(try_again(&s, WIDE_HEADER "孙立秋,east 2-301,,,男\n"), "added");
-    /* The resident has her own row, so the other one is somebody else. */
+    /* The resident already has a row in the table, so the second row with that name is another
+     * person. */
     CHECK_STR(try_again(&s, HEADER "孙立秋,east 1-301\n孙立秋,east 2-301\n"), "added");
     s.choices = "+2";
     CHECK_STR(try_again(&s, HEADER "孙立秋,east 2-301\n"), "added");

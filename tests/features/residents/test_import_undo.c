@@ -1,4 +1,5 @@
-/* Imports that are written in slices, interrupted, finished and undone. */
+/* Tests imports of residents that are written in several transactions (slices), interrupted,
+ * finished and undone. */
 #include <jansson.h>
 
 #include "base/scope.h"
@@ -34,7 +35,8 @@ static void begin(struct scene *s)
     s->hub = s->world.hub.store;
 }
 
-/* Stopping the world checks that a rebuild gives the same tables. */
+/* Ends the test. world_stop checks that rebuilding the tables from the op log gives the same
+ * rows. */
 static void end(struct scene *s)
 {
     world_stop(&s->world);
@@ -50,7 +52,7 @@ static void plan(struct scene *s, const char *table)
     CHECK_INT(s->plan.lines[IMPORT_MISTAKE].n, 0);
 }
 
-/* Writes at most so many slices of the plan. */
+/* Writes the planned import, in at most `slices` transactions. */
 static enum status write_plan(struct scene *s, int slices)
 {
     enum status status = OK;
@@ -173,7 +175,7 @@ static void test_interrupted_import(void)
     pass(&s, MINUTE_S);
     CHECK(import_run_find(s.hub, s.writer.id, &run) && run.done == 2 * IMPORT_SLICE_ROWS - 1 &&
           import_run_is_unfinished(&run, s.world.clock.wall));
-    /* A second tab still has the plan from before. */
+    /* A second browser tab still has the import's earlier plan, which must be refused. */
     CHECK_INT(write_plan(&s, 99), ERR_CONFLICT);
     import(&s, table.data);
     CHECK_STR(s.writer.id, run.id);
@@ -199,7 +201,8 @@ static void test_the_dead_do_not_come_back(void)
     CHECK_INT(undo(&s, nullptr), REASON_NOT_ALLOWED_NOW);
     plan(&s, table);
     CHECK(!import_is_due(&s.plan) && s.plan.lines[IMPORT_REMARK].n == 1);
-    /* An earlier release erased residents without keeping marks. */
+    /* An earlier release erased residents without keeping the hashes by which an import recognises
+     * them. */
     world_int(s.hub, "DELETE FROM resident_copy");
     plan(&s, table);
     CHECK(s.plan.same == 1 && s.plan.lines[IMPORT_NEW].first->doubt != nullptr);
@@ -216,7 +219,8 @@ static int64_t count_idle_steps(struct scene *s)
     return world_int(s->hub, sql) - before;
 }
 
-/* The hub looks for missing quick copies in every step, and so before it answers any sync. */
+/* In every pass of its main loop, and so before it answers any sync, the hub looks for residents
+ * whose cached copy is missing. That must not read the whole register. */
 static void test_a_step_does_not_read_the_register(void)
 {
     constexpr int ROWS = 200;

@@ -1,4 +1,5 @@
-"""Buildings with labels in imports, on the staff's pages and in the API of a running hub."""
+"""Tests buildings that have labels instead of plain numbers, in imports, on the staff pages and in
+the API of a running hub."""
 
 import contextlib
 import http.client
@@ -14,7 +15,7 @@ from stage import CONTENT, PATIENCE_S, StageTest, wait_until
 
 LABELS = {1: "{zh: A栋, en: Block A}", 2: "B栋", 13: "12号之一", 14: "甲3号楼", 15: "三组",
           16: "3-1栋", 17: "梅苑", 18: "A1", 19: "3号院", 20: "东楼"}
-# Each address, and the door that it means.
+# Maps each address as typed to the building, unit and room that it must be read as.
 DOORS = {"A栋2单元301": "A栋 2单元301", "12号之一502": "12号之一 502",
          "甲3号楼1单元201": "甲3号楼 1单元201", "小区ａ座二单元３０１室": "A栋 2单元301",
          "b-1-101": "B栋 1单元101", " A 1 101": "A栋 1单元101", " Block A flat 2-301": "A栋 2单元301",
@@ -26,7 +27,8 @@ UNCLEAR = ("1栋1单元101", "14-1-101", "C栋101", "乙3号楼101", "12号之�
 
 
 def make_table(heading, rows):
-    """A row that begins with # is a title. Every other one gets a name of its own."""
+    """Returns a CSV table of residents. A row that begins with # is a title line; every other one
+    gets a person's name put in front."""
     names = iter(NAMES)
     return "\n".join([heading,
                       *(row[1:] if row[0] == "#" else f"王{next(names)},{row}" for row in rows)])

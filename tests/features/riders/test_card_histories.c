@@ -41,7 +41,8 @@ static const char content[] =
     "\"label\":\"Where\"}],\"contact\":{\"phone\":\"required\"}}]" SUPPLY("tea") SUPPLY("soap")
         SUPPLY("rice") SUPPLY("salt");
 
-/* A lost card is in the finder's hands, and works until it is stopped or replaced. */
+/* What has become of a rider's card. A lost card is in the finder's hands, and works until it is
+ * stopped or replaced. */
 enum fate { HELD, LOST, STOPPED, REPLACED, ERASED };
 
 struct card_model {
@@ -50,13 +51,16 @@ struct card_model {
     enum fate fate;
     bool has_full_name;
     struct card_model *successor;
-    const char *synced_phone; /* while it worked, when the offline kiosk last synced */
+    /* the card's phone number when the offline kiosk last synced, if the card worked then */
+    const char *synced_phone;
 };
 
 struct share_model {
     const char *item;
     const struct card_model *card;
-    const char *phone; /* NULL: a correction or an erasure has made it unclear whose it is */
+    /* the phone number that this hand-out counts against; NULL if a correction or an erasure has
+     * made that unclear */
+    const char *phone;
     int kiosk;
     day_number day;
     struct op_id op;
@@ -67,7 +71,8 @@ struct errand_model {
     const char *ticket, *phone, *door;
     struct card_model *card;
     bool is_unsent, is_typed;
-    bool may_be_unlisted; /* Its link was erased with a card. */
+    /* This request's link to its card was erased with that card, so the card's list may lack it. */
+    bool may_be_unlisted;
     enum card_need needs;
 };
 
@@ -133,7 +138,8 @@ static const char *give_answer(void *answers, [[maybe_unused]] const char *subje
     return json_string_value(json_object_get(answers, field->name));
 }
 
-/* Takes over the answers, and returns false if the page does not accept them. */
+/* Sends a staff form, and takes ownership of the answers. Returns false if the page does not accept
+ * them. */
 static bool send_form(struct stage *s, const char *path, json_t *answers)
 {
     struct ledger_asker asker = {s->world.hub.store, &s->world.hub.keys, &s->clerk.member,
@@ -209,7 +215,8 @@ static struct card_model *make_card(struct stage *s, const char *name, const cha
     return card;
 }
 
-/* The card fills in nothing, and lists the errand only if the number is its own. */
+/* Files a request with a scanned card and typed details. The card lists the request only if the
+ * typed phone number is the card's own. */
 static void type_a_number(struct stage *s, struct card_model *card, bool is_own)
 {
     struct intent intent = {
@@ -282,7 +289,9 @@ static bool is_listed(struct stage *s, struct card_errands listed, const struct 
     return is_found;
 }
 
-/* The holder of a lost card says no when staff ring. An ended card's successor never changes. */
+/* Corrects the address or phone number in a request that was filed with a rider's card, and in the
+ * card too if its holder agrees. The holder of a lost card refuses when staff call to confirm. A
+ * card that has replaced an ended one never changes. */
 static void correct(struct stage *s, struct errand_model *errand)
 {
     struct card_model *card = errand->card;
@@ -290,7 +299,7 @@ static void correct(struct stage *s, struct errand_model *errand)
         return;
     }
     bool is_door = draw(s, 2) == 0, agrees = card->fate != LOST && draw(s, 3) != 0;
-    struct card_errands listed = /* check_list compares it with the model. */
+    struct card_errands listed = /* check_list compares this list with the model. */
         card_find_errands(s->world.hub.store, &s->world.hub.keys, card->id, &s->arena);
     const char *value = is_door ? TEXT("Flat %d", s->step) : TEXT("1380000000%zu", draw(s, 3));
     CHECK(send_form(s, TEXT("contact/%s", errand->ticket),
@@ -351,7 +360,8 @@ static void try_to_change_as_finder(struct stage *s, struct card_model *card)
     erase(s, card, "13700000000");
 }
 
-/* What the model demands of a verdict. After corrections, it leaves some cases open. */
+/* Whether the model expects a hand-out to be granted or refused. After corrections of phone
+ * numbers, it accepts either in some cases. */
 enum demand { MUST_GIVE, MAY_REFUSE, MUST_REFUSE };
 
 static enum demand find_demand(const struct stage *s, const struct share_model *share)
@@ -412,7 +422,8 @@ static void take_share(struct stage *s, const struct card_model *card, const cha
     }
 }
 
-/* Staff must learn of a share too many, also if its card was stopped or replaced meanwhile. */
+/* Updates the model for the hand-outs that the offline kiosk has just synced. Staff must be told of
+ * one beyond the quota, even if its card was stopped or replaced meanwhile. */
 static void count_late_shares(struct stage *s)
 {
     for (struct share_model *one = s->shares; one < s->shares + s->shares_n; one++) {
@@ -433,7 +444,8 @@ static void count_late_shares(struct stage *s)
     }
 }
 
-/* An errand gets the details that its card has when the hub hears of it. */
+/* Syncs the offline kiosk and updates the model. A request that was filed there gets the details
+ * that its rider's card has when the request reaches the hub. */
 static void reconnect(struct stage *s)
 {
     world_settle(&s->world);
@@ -497,7 +509,8 @@ static void restore(struct stage *s)
     hub_set_own(s->world.hub.hub, &(struct own_setup){.cost = &contact_cost_least});
 }
 
-/* The hub loses one step, and hears it again from the kiosk. */
+/* Makes one random action, restores the hub from a backup made before it, and lets the kiosk resend
+ * it. */
 static void act_and_restore(struct stage *s)
 {
     world_copy(&s->world, "hub");
@@ -518,7 +531,7 @@ static void check_details(struct stage *s, int64_t op, const char *phone, const 
     CHECK_STR(shown != nullptr ? shown : "", door);
 }
 
-/* Counts the rows on all pages that the list leads to, by what they need. */
+/* Counts the requests on all pages of the card's list, grouped by enum card_need. */
 static void count_rows(struct stage *s, const struct card_model *card, size_t *counts)
 {
     for (int64_t page = 0, next = 1; next > 0 && page < RECORDS_MAX; page++) {
@@ -592,7 +605,8 @@ static void check_model(struct stage *s)
     }
 }
 
-/* Release 8f451ba1 stopped all cards of a number, and kept nothing of them. */
+/* Stops a card as release 8f451ba1 did, which stopped all cards of a phone number and kept nothing
+ * of them. */
 static void stop_as_released(struct stage *s, struct card_model *card)
 {
     struct intent intent = {.kind = OP_CARD_STOP,
@@ -604,7 +618,8 @@ static void stop_as_released(struct stage *s, struct card_model *card)
     card->fate = ERASED;
 }
 
-/* Every history begins so, because chance seldom brings these steps together. */
+/* Plays a lost card whose finder tries to change it. Every history begins with this, because chance
+ * seldom brings these steps together. */
 static void lose_to_a_meddler(struct stage *s, bool is_before_upgrade)
 {
     struct card_model *card = make_card(s, "Wife", "13800000000", true);
@@ -613,7 +628,7 @@ static void lose_to_a_meddler(struct stage *s, bool is_before_upgrade)
     if (is_before_upgrade) {
         stop_as_released(s, card);
     } else {
-        erase(s, card, card->phone); /* He knows her number. */
+        erase(s, card, card->phone); /* The finder knows the holder's phone number. */
     }
     world_hub_time(&s->world);
     replace(s, card, make_card(s, "Finder", "13700000001", false));
@@ -621,7 +636,8 @@ static void lose_to_a_meddler(struct stage *s, bool is_before_upgrade)
     CHECK_INT(card->fate, REPLACED);
 }
 
-/* The offline kiosk gives rice while it has a network, and salt to a card that was stopped. */
+/* Tries to exceed a hand-out quota at the kiosk OFFLINE: with rice that it gave earlier while it
+ * was connected, and with salt for a card that was stopped at the hub. */
 static void try_to_double_a_quota(struct stage *s)
 {
     struct card_model *first = make_card(s, "Rider", "13600000000", false);
@@ -654,8 +670,8 @@ static void correct_card(struct stage *s, int desk, const char *ticket, const ch
     world_hub_time(&s->world);
 }
 
-/* The hub hears of a card's earlier correction after its later one, which another errand carried.
- */
+/* A card's phone number is corrected twice, through two different requests, and the earlier
+ * correction reaches the hub last. */
 static void correct_late(struct stage *s)
 {
     struct card_model *card = make_card(s, "Mover", "13500000000", false);
@@ -675,7 +691,8 @@ static void correct_late(struct stage *s)
     check_model(s);
 }
 
-/* A rider scans at both kiosks, types two numbers, and has one report answered and one mended. */
+/* A rider scans a card at both kiosks, types two phone numbers, and has one report answered and one
+ * mended. */
 static void spend_a_break(struct stage *s)
 {
     struct card_model *card = make_card(s, "Rester", "13400000000", false);
@@ -710,7 +727,8 @@ static void spend_a_break(struct stage *s)
     world_hub_time(&s->world);
 }
 
-/* The restored hub hears of the errands before their card. A long voice note comes in parts. */
+/* After a restore, the hub receives a rider's requests before the card that they were filed with. A
+ * long voice note is sent in parts. */
 static void lose_errands_in_a_restore(struct stage *s)
 {
     static const unsigned char speech[4000] = "OggS";
@@ -770,7 +788,8 @@ static void play(struct stage *s, int64_t seed)
     reconnect(s);
     lose_errands_in_a_restore(s);
     CHECK_INT(examine_store(s->world.hub.store, why), OK);
-    CHECK(world_holds(&s->world)); /* This also rebuilds the tables. */
+    /* world_holds also rebuilds the tables from the op log and checks that they are unchanged. */
+    CHECK(world_holds(&s->world));
     check_model(s);
     if (check_failures != 0) {
         check_fail("seed %lld, step %d", (long long)seed, s->step);

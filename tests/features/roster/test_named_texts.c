@@ -1,4 +1,4 @@
-/* One pass over the content finds what a search for each name finds. */
+/* Tests that one pass over the content finds the same texts as a separate search for each name. */
 #include "base/scope.h"
 #include "features/roster/named_texts.h"
 #include "lib/db/db.h"

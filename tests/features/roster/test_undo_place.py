@@ -1,4 +1,5 @@
-"""The button that undoes a row's entry does not appear where the member has just clicked."""
+"""Tests that after staff click a row's button to record an entry, the undo button does not appear
+in the same spot."""
 
 import os
 

@@ -1,4 +1,5 @@
-/* The rota as a week, changed from a kiosk. Today is Tuesday, 24 November 2026. */
+/* Tests the duty rota's week view, and changing it from a kiosk. Today is Tuesday, 24 November
+ * 2026. */
 #include <string.h>
 
 #include "core/i18n/msg/teams.h"
@@ -84,7 +85,7 @@ static enum reason save(struct stage *stage, struct ledger_page page)
 #define CHANGE(stage, ...)                                                                         \
     CHECK_INT(save((stage), walk((stage), &(stage)->head, STEPS(__VA_ARGS__))), REASON_NONE)
 
-/* Those whom an alarm at the kiosk would call for certain, as "NAME PHONE;" each. */
+/* Returns the people whom an alarm at the kiosk is certain to call, each as "NAME PHONE;". */
 static const char *called(struct stage *stage, int days, int hour)
 {
     struct on_duty all[ON_DUTY_MAX];
@@ -133,7 +134,8 @@ static void test_the_past_keeps_its_names(void)
     stage.world.clock.wall += 3 * DAY_S;
     CHECK_STR(read_cell(&stage, STEPS("rota.before"), "over.3.2200"), stage.sun.member.name);
     CHECK_STR(read_cell(&stage, STEPS("rota.before"), "over.1.2200"), "Liu");
-    /* Nobody knows the rota before its first version, and Liu has left before this Wednesday. */
+    /* These past shifts show no name. The first lies before the rota's first stored version, and
+     * Liu had left before the second, this Wednesday's. */
     const char *over = text_get(LANG_EN, MSG_ROTA_OVER);
     CHECK_STR(read_cell(&stage, STEPS("rota.before", "rota.before"), "over.1.0800"), over);
     CHECK_STR(read_cell(&stage, STEPS("rota.before", "rota.after"), "over.3.2200"), over);
@@ -175,10 +177,11 @@ static void test_a_swap(void)
     CHECK_INT(save(&stage, older), REASON_EDITED_MEANWHILE);
     CHECK_STR(called(&stage, 3, 23), "sun 000;");
     CHECK_STR(called(&stage, 1, 23), "liu " LIUS_MOBILE ";");
-    /* A second change of a day that already has its own duties. */
+    /* Change the same shift twice, so that the second change meets a day that already has duties of
+     * its own. */
     CHANGE(&stage, "shift.3.0800", "who.sun");
     CHANGE(&stage, "shift.3.0800", "who.liu");
-    /* Her mobile is shown for another shift only if it is typed there. */
+    /* Liu's mobile number is used for another shift only if it is typed there. */
     CHECK_STR(called(&stage, 1, 9), "liu 000-0101;");
     CHANGE(&stage, "shift.3.0800", "who.liu", "field.phone", LIUS_MOBILE);
     CHECK_STR(called(&stage, 1, 9), "liu " LIUS_MOBILE ";");
@@ -187,7 +190,7 @@ static void test_a_swap(void)
     end(&stage);
 }
 
-/* Her mobile number must not stay on the shifts that she has left. */
+/* A member's mobile number must not stay on the shifts after that member has left. */
 static void test_a_colleague_has_left(void)
 {
     struct stage stage;
@@ -209,7 +212,7 @@ static void test_a_colleague_has_left(void)
     end(&stage);
 }
 
-/* Filling one shift of a holiday promises no other. */
+/* Filling one shift of a holiday does not staff its other shifts. */
 static void test_a_holiday(void)
 {
     struct stage stage;

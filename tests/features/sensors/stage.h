@@ -1,4 +1,4 @@
-/* A hub and a kiosk with a care file, to which the device d1 is attached. */
+/* A test hub and kiosk with one resident's care file, to which the sensor d1 is attached. */
 #ifndef FEATURES_SENSORS_STAGE_H
 #define FEATURES_SENSORS_STAGE_H
 
@@ -17,24 +17,25 @@ struct stage {
     struct clerk manager, greeter;
     struct arena arena;
     char person[PERSON_ID_SIZE], secret[SENSOR_SECRET_SIZE];
-    const char *code; /* of the device that pushes */
+    const char *code; /* the device id under which the sensor reports are pushed */
 };
 
 struct op_id act_offline(struct stage *stage, const struct clerk *by, enum op_kind kind,
                          const char *more);
-/* Makes the op at the kiosk, and returns the hub's reason against it. */
+/* Makes the op at the kiosk, syncs, and returns the reason in the hub's verdict, which is
+ * REASON_NONE if it was accepted. */
 enum reason act(struct stage *stage, const struct clerk *by, enum op_kind kind, const char *more);
 const char *select_text(struct stage *stage, const char *sql);
 void start(struct stage *stage);
 void stop(struct stage *stage);
-/* The hub does nothing until the time is over. */
+/* Moves the clock forward in one jump, during which the hub does nothing, as in an outage. */
 void leap(struct stage *stage, instant seconds);
 void pass_offline(struct stage *stage, instant seconds);
 void pass(struct stage *stage, instant seconds);
 bool deliver(struct stage *stage, enum sensor_format format, const char *body);
 bool push(struct stage *stage, const char *values, instant ago);
 bool shows(struct stage *stage, const struct clerk *clerk, const char *path, const char *text);
-/* Checks that the kiosk knows as many as the hub. */
+/* Returns the number of alarms, and checks that the kiosk knows as many as the hub. */
 int64_t count_alarms(struct stage *stage);
 
 #endif

@@ -1,4 +1,5 @@
-/* Late deliveries make one alarm, and no wrong clock keeps a new report from staff. */
+/* Tests that late deliveries of a sensor's report raise only one alarm, and that no wrong clock
+ * keeps a new report from staff. */
 #include <string.h>
 
 #include "features/sensors/stage.h"
@@ -41,7 +42,8 @@ static int64_t push_json(struct stage *stage, instant ago)
     return count_alarms(stage);
 }
 
-/* OneNET pushes a report of smoke now, which the device has dated `ago`. Returns all alarms. */
+/* Pushes a smoke report now from the OneNET platform, which the device has dated `ago` seconds
+ * earlier. Returns the total number of alarms. */
 static int64_t push_onenet(struct stage *stage, instant ago)
 {
     long long now = stage->world.clock.wall;
@@ -58,7 +60,8 @@ static void test_a_device_clock(instant slow_s)
 {
     struct stage stage;
     start(&stage);
-    CHECK_INT(push_onenet(&stage, slow_s), 1); /* It has just been attached. */
+    /* The device has just been attached, so its slow clock dates the report before that. */
+    CHECK_INT(push_onenet(&stage, slow_s), 1);
     pass(&stage, 300);
     CHECK_INT(push_onenet(&stage, slow_s), 1);
     pass(&stage, 300);
@@ -82,7 +85,8 @@ static void test_a_device_clock(instant slow_s)
     stop(&stage);
 }
 
-/* The first report is so old that the time of its push counts. It says nothing about the clock. */
+/* The first smoke report is dated so far back that the hub uses the time of its push instead. It
+ * therefore says nothing about the device's clock, and the second report must raise a new alarm. */
 static void test_a_slow_clock_and_a_late_delivery(instant pause_s)
 {
     struct stage stage;
@@ -94,7 +98,8 @@ static void test_a_slow_clock_and_a_late_delivery(instant pause_s)
     stop(&stage);
 }
 
-/* A hub whose own clock is fast sees the same. */
+/* The device's clock is slow by a constant amount. A hub whose own clock is fast sees the same
+ * effect. */
 static void test_a_steady_error(push_function *push_smoke, instant slow_s)
 {
     struct stage stage;
@@ -120,7 +125,8 @@ static void test_a_clock_that_is_set_back(void)
     stop(&stage);
 }
 
-/* The task of the first alarm is still open when the second alarm gets its own. */
+/* Tests new smoke reports that look like late deliveries. The staff task from the first alarm is
+ * still open when the second alarm gets its own. */
 static void test_a_report_that_seems_late(push_function *push_smoke)
 {
     struct stage stage;
@@ -131,7 +137,8 @@ static void test_a_report_that_seems_late(push_function *push_smoke)
         pass(&stage, 60);
         CHECK_INT(push_smoke(&stage, 0), n);
         settle_alarm(&stage);
-        CHECK_INT(push_smoke(&stage, 420), n); /* Both pushes come again. */
+        /* The platform delivers both earlier reports again. */
+        CHECK_INT(push_smoke(&stage, 420), n);
         CHECK_INT(push_smoke(&stage, 360), n);
         CHECK_INT(count_tasks(&stage), n - 1);
         CHECK_INT(push_smoke(&stage, 200), n);
@@ -143,12 +150,14 @@ static void test_a_report_that_seems_late(push_function *push_smoke)
     pass(&stage, HOUR);
     CHECK_INT(push_smoke(&stage, HOUR + 150), 2);
     CHECK_INT(count_tasks(&stage), 3);
-    pass(&stage, 2 * (instant)HOUR); /* No delivery is this late. */
+    /* No real delivery is this late, so the report counts as new. */
+    pass(&stage, 2 * (instant)HOUR);
     CHECK_INT(push_smoke(&stage, 3 * (instant)HOUR + 160), 3);
     stop(&stage);
 }
 
-/* Only the platform's id tells a retry from a new report. */
+/* If the device's clock has stopped, only the platform's message id distinguishes a retry from a
+ * new report. */
 static void test_a_stopped_clock(void)
 {
     static const int ids[] = {1, 1, 2};

@@ -1,4 +1,5 @@
-/* Every way of changing an address, with every answer about the device. */
+/* Tests every way of changing a resident's address, combined with every answer that staff can give
+ * about the sensor in the old home. */
 #include <string.h>
 
 #include <jansson.h>
@@ -23,7 +24,8 @@ static void enter(struct stage *stage, enum op_kind kind, json_t *body, json_t *
     CHECK_INT(verdict.reason, REASON_NONE);
 }
 
-/* After one long leap the hub would doubt its clock and erase nothing. */
+/* Lets days pass one at a time. After one long jump the hub would distrust its clock and erase
+ * nothing. */
 static void pass_days(struct stage *stage, int days)
 {
     for (int i = 0; i < days; i++) {

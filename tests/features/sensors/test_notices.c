@@ -1,5 +1,5 @@
-/* A sensor's notice is staff's work, but no resident's request: whatever becomes of it, no figure
- * of requests changes, and nobody is awaited to confirm it. */
+/* A sensor's notice is a task for staff, but not a resident's request. This tests that whatever
+ * becomes of it, no figure about requests changes, and no resident has to confirm it. */
 #include "base/str.h"
 #include "core/migrations/migrations.h"
 #include "features/sensors/stage.h"
@@ -33,7 +33,8 @@ static void check_uncounted(struct stage *stage, const char *ticket)
     CHECK_INT(list.counts[REQUEST_TAB_UNCONFIRMED].n, 0);
 }
 
-/* The migration must give a stored notice the role that filing it gives today. */
+/* Drops the column request.role and runs the migration to format 56 again. That must give a stored
+ * sensor notice the role that filing it gives today. */
 static void migrate_again(struct stage *stage)
 {
     struct db *db = store_db(stage->hub);

@@ -1,11 +1,12 @@
-/* Reading the platforms' messages. */
+/* Tests parsing the messages that the sensor platforms push. */
 #include "base/buf.h"
 #include "base/scope.h"
 #include "base/str.h"
 #include "features/sensors/push.h"
 #include "support/check.h"
 
-/* The three kinds of message in OneNET's 消息源格式, pushed at the second 1800000000. */
+/* Tests the three kinds of message in OneNET's 消息源格式 (message source format), pushed at the
+ * Unix time 1800000000. */
 static void test_onenet(void)
 {
     static const struct {
@@ -23,7 +24,7 @@ static void test_onenet(void)
          "{\"params\":{\"iccid\":89860012345678901234,\"model\":\"S1\\u0000\","
          "\"smoke\":{\"time\":1799999001000,\"value\":1}}}",
          true, false, 1799999001},
-        /* The device's clock was never set. */
+        /* The device's clock was never set, so the time of the push is used. */
         {"notify", "{\"params\":{\"smoke\":{\"time\":946684800000,\"value\":1}}}", true, false,
          1800000000},
     };

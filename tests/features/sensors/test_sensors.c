@@ -1,4 +1,5 @@
-/* Sensors on a hub with one kiosk. world_stop compares a rebuild with the live tables. */
+/* Tests sensors on a hub with one kiosk. world_stop also checks that rebuilding the tables from the
+ * op log gives the same rows. */
 #include <stdio.h>
 #include <string.h>
 
@@ -44,12 +45,13 @@ static void test_alarms(void)
               REASON_NONE);
     CHECK(!shows(&stage, &stage.greeter, page, "9Z9"));
     pass(&stage, 600);
-    CHECK(push(&stage, "\"smoke\":1", 900)); /* It was sent before the alarm was closed. */
+    CHECK(push(&stage, "\"smoke\":1", 900)); /* This report was sent before the alarm was closed. */
     CHECK_INT(count_alarms(&stage), 1);
     CHECK(push(&stage, "\"smoke\":1", 0));
     CHECK_INT(count_alarms(&stage), 2);
     pass(&stage, 2 * (instant)HOUR);
-    CHECK(push(&stage, "\"smoke\":1", 0)); /* The forgotten alarm does not hide this one. */
+    /* An old alarm that staff forgot to close does not hide this new report. */
+    CHECK(push(&stage, "\"smoke\":1", 0));
     CHECK_INT(count_alarms(&stage), 3);
     stop(&stage);
 }
@@ -130,7 +132,7 @@ static void test_tasks(void)
     stop(&stage);
 }
 
-/* Checks that the kiosk says the same as the hub. */
+/* Returns the care alert, and checks that the kiosk and the hub agree on it. */
 static enum care_alert find_alert(struct stage *stage)
 {
     struct store *stores[] = {stage->hub, maker_of(&stage->world.kiosks[0]).store};
@@ -144,7 +146,8 @@ static enum care_alert find_alert(struct stage *stage)
     return standings[0].alert;
 }
 
-/* The op is the one that the button on the resident's page makes. */
+/* A record that the resident is in hospital ends the sensor's alert, and undoing the record must
+ * bring it back. The undo op is taken from the button on the resident's page. */
 static void test_an_undone_entry_leaves_the_alert(void)
 {
     struct stage stage;
@@ -177,7 +180,8 @@ static void test_an_undone_entry_leaves_the_alert(void)
     stop(&stage);
 }
 
-/* A relative may have opened the door, so the sign only has the steward asked. */
+/* If the door opens while the resident is in hospital, a relative may have done that, so the hub
+ * only asks the responsible worker to check. */
 static void test_a_sign_during_a_stay_in_hospital(void)
 {
     struct stage stage;
@@ -205,7 +209,8 @@ static void test_a_sign_during_a_stay_in_hospital(void)
     stop(&stage);
 }
 
-/* Her only care is the sensor, which rings staff to her flat if nobody confirms the stay. */
+/* The resident's only care is the sensor, which sends staff to the flat if the hospital stay is not
+ * confirmed. */
 static void test_a_stay_in_hospital_names_its_limit(void)
 {
     struct stage stage;
@@ -229,7 +234,8 @@ static void test_signs_of_life(void)
     pass(&stage, 20 * (instant)HOUR);
     CHECK(push(&stage, "\"door\":1", 0));
     pass(&stage, 23 * (instant)HOUR);
-    CHECK(push(&stage, "\"volt\":90", 0)); /* This says only that the device works. */
+    /* A battery report says only that the device works, and is no sign of life. */
+    CHECK(push(&stage, "\"volt\":90", 0));
     CHECK_INT(find_alert(&stage), CARE_CALM);
     pass(&stage, HOUR);
     CHECK_INT(find_alert(&stage), CARE_NO_SIGN);
@@ -248,7 +254,8 @@ static void test_signs_of_life(void)
     stop(&stage);
 }
 
-/* Staff make the entry in the 20th of the 24 hours. */
+/* A sensor raises an alert after 24 hours without a sign of life. Staff record a visit or call
+ * after 20 of them, and only some results count as such a sign. */
 static void test_only_reaching_the_resident_is_a_sign(void)
 {
     static const struct {
@@ -379,7 +386,9 @@ static void test_a_lost_type_still_rings(void)
 
 static const char silent_tasks[] = "SELECT count(*) FROM sensor_task WHERE event = '_silent'";
 
-/* The hub watches hourly, so it knows an outage's beginning to the hour. */
+/* Tests that only the time during which the hub was off is subtracted from a sensor's silence. The
+ * hub records once an hour that it is running, so it knows an outage's beginning only to the
+ * hour. */
 static void test_only_an_outage_is_subtracted(void)
 {
     static const instant outages[] = {7 * (instant)HOUR / 2, 12 * (instant)HOUR,
@@ -411,7 +420,7 @@ static void test_a_hub_that_was_off(void)
     pass(&stage, 2 * (instant)HOUR);
     CHECK_INT(world_int(stage.hub, silent_tasks), 1);
 
-    /* A hub that is switched off every night still finds a silence. */
+    /* A hub that is switched off every night still notices that a sensor has been silent. */
     CHECK(push(&stage, "\"door\":1", 0));
     for (int night = 0; night < 2; night++) {
         pass(&stage, 9 * (instant)HOUR);
@@ -423,7 +432,8 @@ static void test_a_hub_that_was_off(void)
     stop(&stage);
 }
 
-/* The backup is only an hour old, and the hub had been off earlier in the same silence. */
+/* Tests a sensor's silence after a restore. The backup is only an hour old, and the hub had been
+ * off earlier while the sensor was silent. */
 static void test_a_restored_hub(void)
 {
     struct stage stage;
@@ -446,7 +456,8 @@ static void test_a_restored_hub(void)
     stop(&stage);
 }
 
-/* The kiosk is offline from the visit until `hours` later. The visit is in the 20th hour. */
+/* Records a visit at the offline kiosk 20 hours into the sensor's silence, and syncs it `hours`
+ * later. */
 static void sync_visit_late(struct stage *stage, const char *result, instant hours)
 {
     pass(stage, 20 * (instant)HOUR);
@@ -464,7 +475,8 @@ static void test_a_late_visit(void)
     start(&stage);
     sync_visit_late(&stage, "seen", 6);
     CHECK_INT(find_alert(&stage), CARE_CALM);
-    pass(&stage, 18 * (instant)HOUR); /* The hours count from the visit. */
+    /* The 24 hours of allowed silence count from the visit, and not from its sync. */
+    pass(&stage, 18 * (instant)HOUR);
     CHECK_INT(find_alert(&stage), CARE_NO_SIGN);
 
     CHECK(push(&stage, "\"door\":1", 0));
@@ -472,7 +484,8 @@ static void test_a_late_visit(void)
     CHECK_INT(find_alert(&stage), CARE_NO_SIGN);
 
     CHECK(push(&stage, "\"door\":1", 0));
-    sync_visit_late(&stage, "seen", 25); /* The next sign after that visit is overdue too. */
+    /* More than 24 hours have passed since that visit too, so the alert stays. */
+    sync_visit_late(&stage, "seen", 25);
     CHECK_INT(find_alert(&stage), CARE_NO_SIGN);
     stop(&stage);
 }
@@ -505,7 +518,8 @@ static void test_a_late_report(void)
 {
     struct stage stage;
     start(&stage);
-    CHECK(push(&stage, "\"smoke\":1", HOUR)); /* It is dated before the device was attached. */
+    /* This report is dated before the device was attached. */
+    CHECK(push(&stage, "\"smoke\":1", HOUR));
     CHECK_INT(count_alarms(&stage), 1);
     pass(&stage, 30 * (instant)HOUR);
     CHECK(push(&stage, "\"door\":1", 25 * (instant)HOUR));
@@ -575,7 +589,8 @@ static void test_strays(void)
     CHECK(shows(&stage, &stage.manager, "sensors/strays", "burning"));
     CHECK(!shows(&stage, &stage.greeter, "sensors/strays", "burning"));
 
-    /* The limit hides no fire once staff have taken an alarm, or have left them for an hour. */
+    /* The number of open alarms from unattached sensors is limited. That must hide no fire once
+     * staff have taken an alarm, or have left the alarms alone for an hour. */
     const char *move = arena_printf(&stage.arena, ",\"op\":\"%s\",\"result\":\"false\"", id);
     CHECK_INT(act(&stage, &stage.greeter, OP_ALARM_TAKE, move), REASON_NONE);
     stage.code = "fire-1";
@@ -592,7 +607,8 @@ static void test_strays(void)
     stop(&stage);
 }
 
-/* Checks that all pages about the stray "loose" agree on whether the clerk may see it. */
+/* Returns whether the clerk may see the unattached device "loose", and checks that all pages about
+ * it agree. */
 static bool sees_stray(struct stage *stage, const struct clerk *clerk)
 {
     const char *id = select_text(stage, "SELECT id FROM sensor_stray");
@@ -623,7 +639,8 @@ static void test_strays_belong_to_one_station(void)
     stop(&stage);
 }
 
-/* In the 20th hour, the neighbour gets a care file and a visit, and opens her own door. */
+/* After 20 hours of the resident's silence, a neighbour gets a care file and a visit, and opens her
+ * own door. None of that counts as the resident's sign of life. */
 static void test_a_neighbour_gives_no_sign(void)
 {
     struct stage stage;

@@ -1,5 +1,6 @@
-/* The files of a kiosk tell nothing about a household, and its staff work there all the same. At
- * the hub, findings go with their resident. */
+/* Tests that a kiosk's files reveal nothing about a household, although staff can work with that
+ * data there. At the hub, care findings such as visit results are erased together with their
+ * resident. */
 #include <dirent.h>
 #include <limits.h>
 #include <stdio.h>
@@ -39,13 +40,14 @@ static bool file_has(struct stage *stage, const char *name, const char *text)
     return memmem(bytes, len, text, strlen(text)) != nullptr;
 }
 
-/* Looks into the database, its log, its spare and its copies. */
+/* Returns whether the text occurs in the kiosk's database file, its write-ahead log, its spare
+ * database or its backup copies. */
 static bool kiosk_has(struct stage *stage, const char *text)
 {
     bool has = false;
     DIR *dir = opendir(stage->world.folder);
     for (const struct dirent *file = readdir(dir); file != nullptr; file = readdir(dir)) {
-        /* Closing the index of the log would release this process's locks on it. */
+        /* Skip the -shm file, because closing it would release this process's locks on it. */
         has = has || (str_starts(file->d_name, "k0.db") && !strstr(file->d_name, "-shm") &&
                       file_has(stage, file->d_name, text));
     }
@@ -75,7 +77,8 @@ static struct op_id enter_offline(struct stage *stage, const char *result)
                                     day_of_instant(stage->world.clock.wall)));
 }
 
-/* With the note of an entry and an assessment, whose envelopes would outlast the resident's. */
+/* Makes an op with encrypted personal data, such as a visit record with a note or a care
+ * assessment. That data is due for erasure later than the resident's own. */
 static void act_with_envelope(struct stage *stage, enum op_kind kind, const char *more)
 {
     static struct intent intent;
@@ -93,7 +96,8 @@ static void act_with_envelope(struct stage *stage, enum op_kind kind, const char
     CHECK_INT(answer.verdict.code, VERDICT_PROVISIONAL);
 }
 
-/* The resident must be carried, was silent and seen, and is in hospital now. */
+/* Starts the fixture with a resident who must be carried in an evacuation, gave no sign of life and
+ * was then seen, and is now in hospital. */
 static void start_with_findings(struct stage *stage)
 {
     start(stage);
@@ -111,7 +115,8 @@ static void start_with_findings(struct stage *stage)
     CHECK_INT(world_int(stage->hub, "SELECT count(*) FROM care_silence"), 1);
 }
 
-/* Asks as the kiosk's screen does while it is offline. */
+/* Returns whether the care page contains `text` when the offline kiosk builds it for this staff
+ * member. */
 static bool is_shown(struct stage *stage, const struct clerk *to, const char *page,
                      const char *text)
 {
@@ -163,7 +168,8 @@ static void test_staff_work_and_the_files_tell_nothing(void)
     vault_close_idle(get_kiosk(&stage), &next_at);
     CHECK_INT(count_entries(get_kiosk(&stage)), 0);
 
-    /* A new chain is made over the boxes, and the hub takes that too. */
+    /* The kiosk restarts its sequence of ops while it still has encrypted ones to send, and the hub
+     * must accept those too. */
     CHECK_INT(outbox_new_life(get_kiosk(&stage), 77), OK);
     enter_offline(&stage, "seen");
     world_settle(&stage.world);
@@ -174,7 +180,8 @@ static void test_staff_work_and_the_files_tell_nothing(void)
     stop(&stage);
 }
 
-/* The hand-over screen counts care files on the connection that only reads. */
+/* The kiosk's read-only database connection must see the encrypted care data too, because the
+ * hand-over screen counts care files on it. */
 static void test_a_reading_connection_opens_too(void)
 {
     struct stage stage;
@@ -203,7 +210,7 @@ static void test_badges(void)
     start_with_findings(&stage);
     world_restart_kiosk(&stage.world, 0);
     hire_alone(&stage.world, "novice", MEMBER_HEAD, "demo", &novice);
-    /* The line fails just after the kiosk has heard of her. */
+    /* The connection fails just after the kiosk has heard of the new member. */
     for (int i = 0;
          i < 10 && world_int(get_kiosk(&stage), "SELECT max(is_old) FROM vault_key") == 0; i++) {
         link_exchange(&stage.world.kiosks[0], &stage.world.hub, false);
@@ -235,7 +242,8 @@ static bool names_reader(const struct buf *answer, const struct clerk *clerk)
     return strstr(answer->data, name) != nullptr;
 }
 
-/* The hub knows the warden, and wraps the key when a kiosk asks for a new member. */
+/* When the hub encrypts (wraps) the key of a kiosk's care data for a new staff member, it must not
+ * do so for a building rep (warden) too. */
 static void test_the_key_is_not_wrapped_for_a_warden(void)
 {
     struct stage stage;
@@ -249,7 +257,8 @@ static void test_the_key_is_not_wrapped_for_a_warden(void)
     CHECK(count_wrapped(&stage, &novice) > 0);
     CHECK_INT(count_wrapped(&stage, &warden), 0);
 
-    /* The kiosk drops a reader whom it does not know, so the hub's answer is checked too. */
+    /* The kiosk discards a key for a member that it does not know, which would hide the fault. The
+     * hub's response is therefore checked directly too. */
     db_script(store_db(get_kiosk(&stage)), "UPDATE vault_key SET is_old = 1");
     CHECK(vault_ask_anew(get_kiosk(&stage), &key, &question));
     json_auto_t *asked = json_loads(question.data, 0, nullptr);
@@ -296,7 +305,9 @@ static void migrate_again(struct store *store)
     CHECK_INT(db_status(store_db(store)), OK);
 }
 
-/* The tables in memory hold just what the release before has stored. */
+/* Tests that an upgraded kiosk removes unencrypted care data from its files. The test writes that
+ * data by copying the in-memory tables, which hold exactly what the previous release stored on
+ * disk. */
 static void test_an_upgraded_kiosk_purges(void)
 {
     struct stage stage;
@@ -357,7 +368,8 @@ static void check_findings_are_gone(struct store *store)
               0);
 }
 
-/* stop compares a rebuild with the tables. */
+/* Tests that a resident's care findings are erased at hub and kiosk when the resident is erased
+ * early. stop() also checks that rebuilding the tables from the op log gives the same rows. */
 static void test_findings_go_with_an_early_erasure(void)
 {
     struct stage stage;
@@ -376,7 +388,8 @@ static void test_findings_go_with_an_early_erasure(void)
     stop(&stage);
 }
 
-/* An earlier release has erased the resident, and has left the rest. */
+/* An earlier release has erased the resident but left the care findings, which the upgraded hub
+ * must erase. */
 static void test_an_upgraded_hub_catches_up(void)
 {
     struct stage stage;

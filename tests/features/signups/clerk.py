@@ -1,4 +1,5 @@
-"""A clerk on an ordinary account at a wizard-made centre, who pastes lists and records sessions."""
+"""The fixture of a clerk with an ordinary account at a centre made by the setup wizard, who pastes
+sign-up lists and records sessions."""
 
 import datetime
 import html
@@ -22,13 +23,13 @@ def number(lines):
 
 
 def make_people(count, first=0):
-    """Returns names and numbers, no two of them alike."""
+    """Returns `count` pairs of a name and a phone number, no two of them alike."""
     return [("王李张刘陈杨黄赵吴孙"[n % 10] + "秀桂玉淑春"[n // 10 % 5] + "兰英珍芳梅华霞燕萍琴"[n // 50],
              f"1380037{n:04d}") for n in range(first, first + count)]
 
 
 def make_photo(shade):
-    """A PNG file that says where it was taken."""
+    """Returns a PNG file whose metadata says where it was taken."""
     def chunk(kind, data):
         checksum = struct.pack(">I", zlib.crc32(kind + data))
         return struct.pack(">I", len(data)) + kind + data + checksum
@@ -43,7 +44,8 @@ def plain(markup):
 
 
 def read_lines(page):
-    """Returns the rows of a preview or a result, without the pasted text."""
+    """Returns the text of each row in the preview or result of a pasted sign-up list, without the
+    column that repeats the pasted line."""
     table = text(expect(page, 'id="lines"')).partition('id="lines"')[2]
     return list(map(plain, re.findall(r'<tr><th scope="row">.*?</th>(.*?)</tr>', table, re.S)))
 
@@ -76,7 +78,8 @@ class ClerkTest(StationTest):
         return submit(self.clerk, box, 'name="text"', {"text": pasted, "move": "read"})
 
     def confirm(self, preview, answers=()):
-        """A browser sends the form a second time, to the address of the result."""
+        """Books the people in a previewed sign-up list. Like a browser, it follows a 307 redirect
+        by posting the form again."""
         form, values = read_form(preview, 'name="consent"')
         body = urllib.parse.urlencode({**values, "move": "book", "consent": "1", **dict(answers)})
         page = self.clerk.send("POST", form["action"], body)

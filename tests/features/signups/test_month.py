@@ -19,9 +19,11 @@ MONTH = "2027-01"
 @dataclasses.dataclass
 class Session:
     day: int
-    parties: list[int]  # in the order of the chain
-    arrivals: int  # So many of the first parties check in.
-    counted: int | None  # typed into the record; 0: its number is kept; None: there is no record
+    parties: list[int]  # the parties' sizes, in the order of the sign-up list
+    arrivals: int  # How many of the first parties check in.
+    # the attendance that is typed into the session's record; 0 keeps the suggested number, and None
+    # means that no record is made
+    counted: int | None
     photos: int = 0
 
     @property
@@ -37,7 +39,7 @@ SESSIONS = (Session(15, [2, 1, 3, 1, 4, 2], 4, 0, photos=6),
 @dataclasses.dataclass
 class Order:
     source: str
-    due: int  # days of January
+    due: int  # a day of January
     closed: int | None
 
 
@@ -48,7 +50,8 @@ ORDERS = (Order("hotline", 19, 15), Order("hotline", 20, 22), Order("hotline", 2
 
 class Month(ClerkTest):
     def paste_twice(self, one):
-        """Yesterday's chain was shorter, and its first party has grown since."""
+        """Pastes two versions of the session's sign-up list. The first is shorter, and its first
+        party has grown in the second."""
         people = make_people(len(one.parties), one.day)
         lines = [f"{name} {phone} {party}人" for (name, phone), party in zip(people, one.parties)]
         self.paste(self.session(one.day), number([re.sub(r"\d人", "1人", lines[0]), lines[1]]))
@@ -109,7 +112,7 @@ class Month(ClerkTest):
 
     def test_january(self):
         self.open_centre()
-        self.own.start_kiosk().stop()  # A request needs one.
+        self.own.start_kiosk().stop()  # A request can be filed only at a station that has a kiosk.
         tickets = [self.take_order(nth, order) for nth, order in enumerate(ORDERS)]
         for one in SESSIONS:
             self.paste_twice(one)

@@ -45,7 +45,8 @@ class Pasting(ClerkTest):
         self.confirm(preview, ANSWERS)
         booked = [(seats, "booked") for seats in (3, 1, 2, 3, 1, 1, 1)]
         self.assertEqual(self.list_bookings(session), booked)
-        # The corrected line is known again, although the chain still has its mistake.
+        # The line that the clerk corrected in the first preview is recognised as booked, although
+        # the pasted list still has its mistake.
         again = self.paste(session, number(SECOND), {"8.do": "leave"})
         self.assertIn("孙立 13800370107 1 位 已在名单上", read_lines(again))
         self.assertEqual(self.list_bookings(session), booked)
@@ -102,7 +103,8 @@ class Pasting(ClerkTest):
         self.assertEqual(self.list_bookings(session), [*before, (2, "booked"), (1, "booked")])
 
     def test_the_places_run_out(self):
-        """A kiosk holds some of the places, which the hub gets back meanwhile."""
+        """A kiosk holds some of the session's places for offline bookings, and the hub gets them
+        back during the test."""
         self.open_centre()
         self.own.start_kiosk()
         session, people = self.session(15), make_people(500)

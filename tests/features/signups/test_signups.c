@@ -65,7 +65,8 @@ static int print_file(const char *path)
 
 /* ---- examples ---- */
 
-/* A clear line is "name phone party remark", a repeat "=", and any other "?" with its doubt. */
+/* Parses a pasted sign-up list and summarises its lines: a clear one as "name phone party remark",
+ * a repeated one as "=", and any other as "?" with the reason for doubt. */
 static const char *summarise(const char *text, bool is_for_children, struct arena *arena)
 {
     struct signups list;
@@ -172,14 +173,14 @@ static size_t draw(size_t n)
     return (size_t)(state >> 33) % n;
 }
 
-/* What a generated line means. */
+/* The values that the parser should find in a generated sign-up line. */
 struct truth {
     const char *name, *phone;
     int party;
-    bool is_spoilt; /* It has something that the members above do not say. */
+    bool is_spoilt; /* The line has extra text that the members above do not explain. */
 };
 
-/* No name of a list is part of another. */
+/* Returns the nth generated name. None of them is a substring of another. */
 static const char *make_name(size_t nth, struct arena *arena)
 {
     static const char *const surnames[] = {"王", "李", "张", "刘", "陈", "欧阳", "周", "高"};
@@ -209,7 +210,7 @@ static void put_wide(const char *text, struct buf *out)
     }
 }
 
-/* A small number after a building may be a room. */
+/* Makes a building followed by a small number, which is ambiguous because it may be a room. */
 static const char *make_building_with_number(const char *gap, struct arena *arena)
 {
     static const char *const buildings[] = {"3栋", "3号楼", "3栋1单元", "2单元", "A幢", "五栋"};
@@ -257,7 +258,8 @@ static struct truth put_line(size_t nth, bool may_spoil, struct arena *arena, st
         parts[2] = parts[3] = "";
         parts[4] = make_building_with_number(draw(2) == 0 ? "" : PICK(gaps), arena);
     }
-    /* Before "2人", a second name is explained. */
+    /* A second name is valid in a line for two people, so another word is used to make that line
+     * doubtful. */
     parts[4] = str_equal(parts[4], "赵敏") && truth.party == 2 ? "待定" : parts[4];
     for (size_t i = COUNT(parts) - 1; i > 1; i--) {
         size_t other = 1 + draw(i);
@@ -278,8 +280,9 @@ static struct truth put_line(size_t nth, bool may_spoil, struct arena *arena, st
     return truth;
 }
 
-/* A clear line says exactly what its writer meant, a spoilt line is never clear, and a list without
- * spoilt lines needs no question. */
+/* Parses a generated sign-up list. A line that is read as clear must give exactly the generated
+ * values, a line with unexplained text must never be clear, and a list without such lines must
+ * raise no doubt. */
 static void test_generated(bool may_spoil)
 {
     SCOPED_ARENA arena = {};
@@ -305,8 +308,8 @@ static void test_generated(bool may_spoil)
     }
 }
 
-/* A chain without its line breaks is read as with them. Where a comma follows the numbers, it
- * may be one doubtful line instead. */
+/* A numbered sign-up list without its line breaks must be read as it is with them. If a comma
+ * follows each line's number, it may be read as one doubtful line instead. */
 static void test_run_on(const char *mark, bool may_doubt)
 {
     SCOPED_ARENA arena = {};
@@ -330,7 +333,7 @@ static void test_run_on(const char *mark, bool may_doubt)
     }
 }
 
-/* Whatever is pasted, a clear line has a name and a party. */
+/* Whatever bytes are pasted, a line that is read as clear has a name and a party size. */
 static void test_any_bytes()
 {
     static const char *const bits[] = {"1",  "38",   "0037",     ".",  " ",  "\t",   "\n",

@@ -14,7 +14,8 @@ foreach(test new_activity notice_pictures page_photo key_words)
 endforeach()
 target_sources(test_studio_together PRIVATE ../../system/sim/rng.c)
 
-# These try many edits, histories or power cuts, and each of them checks all of the content.
+# These tests are slow: they try many edits, histories or power cuts, and validate all of the
+# content each time.
 yizhan_test_seconds(18 test_studio_power test_studio_publish test_studio_together test_studio_wrong)
 yizhan_long_tests(test_studio_new_activity test_studio_notice_pictures
   test_studio_page_photo test_studio_power

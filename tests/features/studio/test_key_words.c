@@ -1,5 +1,6 @@
-/* Every key that staff can edit has a label and a hint, and each of its words has a name, in both
- * languages. A new key gets its field without new code, so only this test asks for its texts. */
+/* Tests that every content key that staff can edit has a label and a hint, and that each of its
+ * allowed values has a name, in both languages. A new key gets its form field without new code, so
+ * only this test notices missing texts. */
 #include <stdio.h>
 
 #include "base/str.h"
@@ -29,7 +30,8 @@ static void check_own_or_shared(enum lang lang, const char *group, const struct 
 static size_t check_shape(const struct shape *shape, const struct editable_kind *editable,
                           enum lang lang);
 
-/* Returns the number of keys that were checked. */
+/* Checks the editor's texts for one key and the keys nested in it. Returns the number of keys that
+ * were checked. */
 static size_t check_key(const struct shape *shape, const struct rule *rule, enum lang lang)
 {
     const struct rule *value = rule;
@@ -42,13 +44,14 @@ static size_t check_key(const struct shape *shape, const struct rule *rule, enum
         const char *word = value->words.list[i];
         check_text(key_words(lang, "key_word", rule->key, word), "key_word", rule->key, word);
     }
-    /* A week has a form of its own. */
+    /* The keys of weekly opening hours are skipped, because those have a form of their own. */
     return 1 + (value->shape != nullptr && value->shape != &week_shape
                     ? check_shape(value->shape, nullptr, lang)
                     : 0);
 }
 
-/* `editable` is NULL for a shape inside another. Ids are never shown. */
+/* Checks the texts of each editable key of an object's schema, and returns their number. `editable`
+ * is NULL for a nested object, whose `id` is never shown. */
 static size_t check_shape(const struct shape *shape, const struct editable_kind *editable,
                           enum lang lang)
 {

@@ -1,4 +1,5 @@
-/* Making an activity with a finger. Today is Tuesday, 24 November 2026, and it is 9:00. */
+/* Tests creating an event by touch in the editor. Today is Tuesday, 24 November 2026, and it is
+ * 9:00. */
 #include <stdlib.h>
 
 #include "base/str.h"

@@ -50,7 +50,7 @@ static void publish(struct scene *scene)
     CHECK_INT(scene->editor.verdict.code, VERDICT_ACCEPTED);
 }
 
-/* Publishes the notice with the sheets whose bits are set. */
+/* Publishes the notice with those of the test's pictures whose bits are set in `sheets`. */
 static void post(struct scene *scene, unsigned sheets)
 {
     day_number today = day_of_instant(scene->world.clock.wall);
@@ -148,8 +148,9 @@ static void test_taking_down_hides_and_only_erasing_destroys(void)
     end(&scene);
 }
 
-/* The kiosk hears only that the notice is as it was. Whichever picture is erased, it gets the rest.
- */
+/* While a kiosk is offline, a picture is removed from a notice and erased, and the removal is
+ * undone. The kiosk then sees an unchanged notice, but must lose the erased picture and keep the
+ * rest. */
 static void test_a_kiosk_that_missed_an_erasure_loses_the_picture(int erased)
 {
     struct scene scene;
@@ -179,7 +180,8 @@ static void test_the_pictures_stay_for_months_and_out_of_loads(void)
     end(&scene);
 }
 
-/* A merge or an undo may join any pictures with any tick. */
+/* The checkbox that approves a notice's pictures covers only those pictures, although a merge or an
+ * undo may combine it with any others. */
 static void test_a_tick_covers_only_its_own_pictures(void)
 {
     static const char *const hashes[SHEETS] = {"aaaaaaaaaaaaaaaa01", "bbbbbbbbbbbbbbbb02",
@@ -200,7 +202,8 @@ static void test_a_tick_covers_only_its_own_pictures(void)
     }
 }
 
-/* The last day is the same day of a later month, or the end of that month if it is shorter. */
+/* Tests the last day on which the public board keeps a notice: the same day of a later month, or
+ * the end of that month if it is shorter. */
 static void test_the_board_keeps_a_notice_for_whole_months(void)
 {
     day_number first = day_of_date((struct date){2027, 1, 1});
@@ -221,7 +224,8 @@ static void test_the_board_keeps_a_notice_for_whole_months(void)
     }
 }
 
-/* A phone's photo of a page whose right half has lines 3 pixels wide, as small print has. */
+/* The test picture imitates a phone's photo of a page: its right half has lines 3 pixels wide, like
+ * small print. They must survive when the picture is stored. */
 static void test_an_enlarged_sheet_keeps_its_fine_lines(void)
 {
     constexpr int WIDTH_PX = 3000;

@@ -26,7 +26,7 @@ struct scene {
     struct clerk li;
     struct editor editor;
     struct arena arena;
-    const char *page; /* NULL until it has been made */
+    const char *page; /* the information page's id, or NULL until that page has been created */
 };
 
 static void begin(struct scene *scene)
@@ -65,7 +65,7 @@ static struct uploaded_picture upload(struct scene *scene, char shade)
     return picture;
 }
 
-/* Puts the page into the draft, and leads to the review page. */
+/* Puts an information page with this picture into the draft, and opens the editor's review. */
 static void put_page(struct scene *scene, const struct uploaded_picture *picture)
 {
     json_auto_t *page = json_pack("{s:s, s:s, s:[{s:s, s:s}], s:{s:s, s:s, s:i, s:i}}", "name",
@@ -135,7 +135,8 @@ static void test_a_take_back_restores_the_picture_that_was_replaced(void)
 
     editor_do(&scene.editor, "back back");
     check_kiosks_show(&scene, &first);
-    CHECK(is_kept_after(&scene, LONG_DAYS - 2, &second)); /* It can still be edited again. */
+    /* The picture is kept while its undone publication can still be edited again. */
+    CHECK(is_kept_after(&scene, LONG_DAYS - 2, &second));
     CHECK(!is_kept_after(&scene, 2, &second));
     CHECK(is_kept_after(&scene, LONG_DAYS, &first));
     end(&scene);
@@ -223,7 +224,8 @@ static void export_and_load(struct scene *from, struct scene *to)
     CHECK_INT(remove(folder), 0);
 }
 
-/* The second hub has the first picture only from a load, and a later load no longer names it. */
+/* The second hub gets a picture only by loading exported files, and a later load no longer refers
+ * to that picture. */
 static void test_the_picture_moves_to_another_hub_in_the_files(void)
 {
     struct scene source, target;
@@ -246,7 +248,7 @@ static void test_the_picture_moves_to_another_hub_in_the_files(void)
     end(&source);
 }
 
-/* Without its picture a poster is a plain notice. Without its activity it goes altogether. */
+/* A poster becomes a plain notice when its picture is retired, and is removed when its event is. */
 static void test_a_poster_after_retiring(enum content_kind kind)
 {
     struct scene scene;

@@ -1,6 +1,6 @@
 yizhan_test(test_teams SOURCES test_teams.c LINKS store_fixture)
 
-# In a real browser.
+# This test runs in a real browser.
 add_test(NAME counter_certificate
   COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_certificate.py
   WORKING_DIRECTORY ${PROJECT_SOURCE_DIR}/tests/hub/web)

@@ -107,7 +107,7 @@ class Photos(ClerkTest):
     def test_a_closed_account(self):
         self.open_centre()
         self.hub.ctl("staff", "end", "--id", "li")
-        self.clerk.get("/counter/here")  # as the page does by itself
+        self.clerk.get("/counter/here")  # an open staff page sends this request by itself
         expect(self.clerk.get("/counter"), "账号已经停用")
 
 

@@ -1,4 +1,4 @@
-/* Compares the product with the model. */
+/* Compares the product's sessions and tickets with those that the test's model expects. */
 #include "base/buf.h"
 #include "base/scope.h"
 #include "base/str.h"
@@ -47,8 +47,9 @@ static bool has_timetable(const struct series *series, const int *of)
            find_place(series->facts.cost) == of[KEY_COST];
 }
 
-/* A room's past slot is free or not by the class that needed it, which may have been called off or
- * moved while it ran. So only the list of that day is compared, by checks_compare_past. */
+/* Compares one session with the model's. For a room's past slot it does not check whether it was
+ * available, since that depends on a class that may have been cancelled or moved while it ran.
+ * checks_compare_past compares that day's list instead. */
 static void compare_session(struct history *h, const char *who, struct date_of date,
                             const struct session_plan *plan)
 {
@@ -108,7 +109,8 @@ void checks_compare_sessions(struct history *h)
 
 /* ---- the past ---- */
 
-/* The staff's list of the day's sessions, the tickets, and the figures of attendance. */
+/* Returns a text with the staff's list of the day's sessions, their tickets, and the attendance
+ * figures. */
 static const char *describe_day(struct history *h, int day)
 {
     struct store *hub = h->world.hub.store;
@@ -168,7 +170,8 @@ static bool is_last_event(struct history *h, const char *ticket, const char *kin
                   "ss", ticket, kind) != 0;
 }
 
-/* A visitor who has come stays checked in when the session is cut short. */
+/* Returns what the holder's ticket says at the hub now. A visitor who has come stays checked in
+ * when the session is cut short. */
 struct terms checks_read_terms(struct history *h, struct holder *holder)
 {
     struct store *hub = h->world.hub.store;
@@ -193,7 +196,8 @@ struct terms checks_read_terms(struct history *h, struct holder *holder)
                           .turn = row.turn_at != 0 ? (int)(row.turn_at - row.starts_at) : -1};
 }
 
-/* In seconds. It is -1 while a party with a place has no turn in a session with turns. */
+/* Returns the time at which this party is due, in seconds. Returns -1 if the session is divided
+ * into turns (time slots) and the party has a place but no turn yet. */
 static int find_own_time(struct terms terms)
 {
     if (terms.is_waiting) {
@@ -205,7 +209,8 @@ static int find_own_time(struct terms terms)
     return terms.hours.start + (terms.turn > 0 ? terms.turn : 0);
 }
 
-/* The session's end does not concern a party that goes by a turn. */
+/* Returns whether the terms that the holder knows still match the ticket. If the party has its own
+ * turn (time slot), the session's end is not compared. */
 static bool is_same_terms(struct terms known, struct terms is)
 {
     bool has_turns = is.has_turns || (is.turn >= 0 && !is.is_waiting);
@@ -238,7 +243,7 @@ static void count_change(struct history *h, const struct holder *holder, struct 
     history_count(h, SEEN_TICKET_CAME, holder->has_come);
 }
 
-/* Returns what is wrong with a ticket by the model's sessions, or NULL. */
+/* Compares a ticket with the model's sessions, and returns what is wrong with it, or NULL. */
 static const char *find_fault(const struct history *h, const struct holder *holder,
                               struct terms was)
 {
@@ -270,7 +275,8 @@ static bool holds_room(const struct holder *holder)
            !holder->is.is_waiting;
 }
 
-/* A booking that returns late may have begun while another party had the room. */
+/* Checks that no room is given to two parties at once. Only bookings that have not ended count,
+ * because one that is reinstated late may have begun while another party had the room. */
 static void check_rooms(struct history *h)
 {
     int now = history_now(h);
@@ -315,7 +321,9 @@ int checks_compare_tickets(struct history *h)
         struct holder *holder = &h->holders[i];
         struct terms was = holder->is;
         if (was.hours.end < now - DAY && !was.is_off) {
-            continue; /* checks_compare_past watches it. */
+            /* A booking that ended more than a day ago is checked by checks_compare_past
+             * instead. */
+            continue;
         }
         holder->is = checks_read_terms(h, holder);
         if (holder->has_left || (was.hours.end <= now && holder->is.hours.end <= now)) {

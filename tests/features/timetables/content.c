@@ -20,7 +20,7 @@ static const struct {
     const char *name;
     enum form form;
     unsigned sorts;
-    int values[3]; /* The history begins with the first one. */
+    int values[3]; /* the values to choose from; a history begins with the first */
 } keys[KEYS] = {
     [KEY_WEEKDAYS] = {"repeat.weekdays", WEEKDAYS, 1 << MORNING, {0x7f, 0x55, 0x2e}},
     [KEY_WORKING_DAYS] = {"repeat.every", RHYTHM, ALL & ~(1 << MORNING), {0, 1, 1}},
@@ -47,7 +47,8 @@ static const struct {
     [KEY_HOLIDAYS] = {"holidays", HOLIDAYS, 0, {0}},
 };
 
-/* In half hours. The evening class may go on overnight. */
+/* The possible start and end times of each sort of programme, in half hours since midnight. The
+ * evening class may go on overnight. */
 static const int starts[SORTS][3] = {{20, 18, 19}, {36, 38, 38}, {18, 24, 12}};
 static const int ends[SORTS][3] = {{23, 21, 26}, {42, 50, 50}, {36, 30, 42}};
 
@@ -107,8 +108,8 @@ static int get_value(int programme, enum key key, int i)
 
 static bool has_key(int programme, enum key key)
 {
-    /* Only demo's class uses a room, and only hill's room is retired. A plan that does both is left
-     * out on its day. */
+    /* Only the class at the station demo uses a room, and only the room at the station hill is
+     * retired. A scheduled publication in which both met would be dropped on its day. */
     if ((key == KEY_ROOM && programme != MORNING) || (key == KEY_RETIRED && programme == ROOM)) {
         return false;
     }
@@ -164,7 +165,7 @@ static json_t *make_list(enum form form, int mask)
     return list;
 }
 
-/* Returns NULL for a key that is left out. */
+/* Returns the JSON for a key's value, or NULL if the content leaves the key out. */
 static json_t *make_value(int programme, enum form form, int value)
 {
     if (value == 0 && form != RHYTHM && form != HOLIDAYS) {
@@ -186,7 +187,8 @@ static json_t *make_value(int programme, enum form form, int value)
     case OWN_ROOM:
         return json_string(content_id(programme - MORNING + ROOM));
     case HOLIDAYS:
-        return make_list(form, value | 1 << (DAYS - 1)); /* The list must not be empty. */
+        /* The last day is always added, because the list must not be empty. */
+        return make_list(form, value | 1 << (DAYS - 1));
     case DATES:
     case WEEKDAYS:
         break;

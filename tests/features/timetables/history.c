@@ -49,7 +49,8 @@ void history_note(struct history *h, const char *format, ...)
     h->diary = arena_printf(&h->arena, "%s%s  %s\n", h->diary, say_time(h, history_now(h)), line);
 }
 
-/* Both stations are edited at the hub, where the review knows all bookings. */
+/* Opens a content editor for each station. Both are at the hub, where the review before publishing
+ * knows all bookings. */
 static void open_editors(struct history *h)
 {
     struct studio_world hub = {.store = h->world.hub.store, .now = h->world.clock.wall};
@@ -89,7 +90,8 @@ void history_open(struct history *h, uint64_t seed, struct tally *tally)
     open_editors(h);
 }
 
-/* world_stop checks that the places add up, and that a rebuild gives the same tables. */
+/* Ends the simulation. world_stop also checks that the places add up, and that rebuilding the
+ * tables from the op log gives the same rows. */
 void history_close(struct history *h)
 {
     close_editors(h);
@@ -145,8 +147,8 @@ static void go_to(struct history *h, int time)
     station_settle(&h->world);
 }
 
-/* Time often stops around the start of a booking. On some nights the hub is off, and it catches up
- * in the morning. */
+/* Advances the clock by a random time, often to around the start of a booking. On some nights the
+ * hub is off, and it catches up in the morning. */
 void history_pass_time(struct history *h)
 {
     int now = history_now(h), midnight = (now / DAY + 1) * DAY;

@@ -1,5 +1,5 @@
-/* One random history of two stations: the product, the model beside it, and what each holder of a
- * ticket was told. */
+/* One random history of two stations' timetables: the simulated hub and kiosks, the reference
+ * model, and what each holder of a ticket was told. */
 #ifndef FEATURES_TIMETABLES_HISTORY_H
 #define FEATURES_TIMETABLES_HISTORY_H
 
@@ -53,12 +53,14 @@ struct tally {
     int edits[KEYS];
 };
 
-/* What a ticket says, or what its holder believes. */
+/* A booking's state, time and place, as its ticket has them or as its holder believes them to
+ * be. */
 struct terms {
     bool is_off, is_waiting, has_turns;
     struct hours hours;
     int where;
-    int turn; /* seconds after the start, or -1 */
+    /* The start of the party's own time slot, in seconds after the session's start, or -1. */
+    int turn;
 };
 
 struct holder {
@@ -68,7 +70,7 @@ struct holder {
     struct terms told, is;
     bool has_come;
     bool has_left;    /* The holder has cancelled, let an offer lapse, or not come. */
-    bool has_changed; /* since the holder booked */
+    bool has_changed; /* Whether the ticket has changed since the holder booked. */
 };
 
 enum { HOLDERS_MAX = 250, STATIONS = 2 };
@@ -80,11 +82,13 @@ struct history {
     struct model model;
     struct {
         const char *op;
-        const char *object; /* the id of its move or notice */
+        /* the id of the session move or the notice that the publication added */
+        const char *object;
     } published[PUBLICATIONS_MAX];
     struct holder holders[HOLDERS_MAX];
     int holders_len;
-    const char *past[DAYS]; /* each day as it was described on the morning after it */
+    /* the text of describe_day for each day, as it was on the morning after it */
+    const char *past[DAYS];
     struct rng rng;
     struct tally *tally;
     struct arena arena;
@@ -100,7 +104,8 @@ int history_pick(struct history *h, int min, int max);
 void history_count(struct history *h, enum situation situation, bool has_occurred);
 [[gnu::format(printf, 2, 3)]] void history_note(struct history *h, const char *format, ...);
 const char *history_say_hours(struct history *h, struct hours hours);
-/* Picks a session of the next days. It nearly always exists, and often has been booked. */
+/* Picks a random session in the next few days. The session nearly always exists, and often has
+ * bookings. */
 struct date_of history_pick_date(struct history *h);
 void history_pass_time(struct history *h);
 void history_restart_hub(struct history *h);
@@ -114,8 +119,8 @@ const char *content_place(int where);
 json_t *content_day(int day);
 json_t *content_clock(int time);
 struct timetable content_first(int programme);
-/* Returns a random value that goes with all values of the other keys, or -1 if the programme has
- * no such key. */
+/* Returns a random value for the key that is valid whatever values the other keys have, or -1 if
+ * the programme has no such key. */
 int content_pick(struct history *h, int programme, enum key key);
 void content_set(json_t *object, int programme, enum key key, int value);
 void content_publish_first(struct history *h);
@@ -139,7 +144,7 @@ void visitors_hear(struct history *h);
 void checks_compare_sessions(struct history *h);
 void checks_compare_past(struct history *h);
 struct terms checks_read_terms(struct history *h, struct holder *holder);
-/* Returns how many tickets have changed since the last call. */
+/* Compares each ticket with the model, and returns how many have changed since the last call. */
 int checks_compare_tickets(struct history *h);
 
 #endif

@@ -24,7 +24,8 @@ struct timetable model_timetable(const struct model *model, int programme, int d
             continue;
         }
         for (int key = 0; key < KEYS; key++) {
-            /* A publication decides only those single dates that it has added or removed. */
+            /* For a key that lists single dates, a publication affects only the dates that it added
+             * or removed. */
             bool is_dates = key == KEY_EXCEPT || key == KEY_ALSO || key == KEY_HOLIDAYS;
             int changed = is_dates ? one->values.of[key] ^ one->before.of[key] : ~0;
             for (int bit = 0; (one->keys >> key & 1) != 0 && bit < BITS; bit++) {
@@ -88,8 +89,8 @@ static struct model_session make_session(struct date_of date, struct timetable t
                                   .move = move};
 }
 
-/* A session that staff moved to another day follows the timetable of that day, but not its rhythm
- * or its holidays. */
+/* Computes the expected session of a date. One that staff moved to another day follows the
+ * timetable of that day, but not its repeat rule or its holidays. */
 static struct model_session plan(const struct model *model, struct date_of date,
                                  const struct model_publication *move)
 {
@@ -122,7 +123,9 @@ static bool is_room_needed(const struct model *model, int room, struct hours hou
     return false;
 }
 
-/* A move that was taken back too late does not outlast a retirement, even one that ends in time. */
+/* Returns whether the programme is retired on any day from today to the day that the session was
+ * moved to. A move that was undone too late to take effect does not outlast such a retirement, even
+ * one that ends before that day. */
 static bool is_retired_before(const struct model *model, const struct model_publication *move,
                               int now)
 {

@@ -11,11 +11,13 @@
 enum { DAYS = 13, DAY = 86400, HOUR = 3600, HALF_HOUR = 1800, SLOTS = 48, FOR_GOOD = INT32_MAX };
 enum { FIRST_WEEKDAY = 1 /* Tuesday */, PUBLICATIONS_MAX = 200 };
 
-/* Each of the two stations has these. The morning class may need the station's room. */
+/* Each of the two stations has one programme of each sort. The morning class may need the station's
+ * room. */
 enum sort { MORNING, EVENING, ROOM, SORTS };
 enum { PROGRAMMES = 2 * SORTS, CALENDAR = PROGRAMMES };
 
-/* Sets of days are bit masks. A key that the content leaves out is 0. */
+/* The keys of a programme's timetable. A value that is a set of days is a bit mask, and a key that
+ * the content leaves out has the value 0. */
 enum key {
     KEY_WEEKDAYS,
     KEY_WORKING_DAYS,
@@ -39,14 +41,15 @@ enum key {
     KEY_WHO,
     KEY_COST,
     KEY_RETIRED,
-    KEY_HOLIDAYS, /* of CALENDAR */
+    KEY_HOLIDAYS, /* Only the CALENDAR programme has this key. */
     KEYS,
 };
 struct timetable {
     int of[KEYS];
 };
 
-/* An activity's slot is 0, and a room's counts the half hours of the day. */
+/* Identifies a session. For an event `slot` is 0, and for a room it is the number of the half hour
+ * in the day. */
 struct date_of {
     int programme, day, slot;
 };
@@ -56,12 +59,14 @@ struct hours {
 
 struct model_publication {
     enum { SETS_KEYS, MOVES, CLOSES } does;
-    struct date_of about; /* SETS_KEYS has only the programme. */
+    /* The session concerned. A SETS_KEYS publication uses only its programme. */
+    struct date_of about;
     int from, until;
-    unsigned keys; /* 1 << enum key */
+    /* The keys that this publication sets, as a bit mask with the bit 1 << key for each. */
+    unsigned keys;
     struct timetable before, values;
     struct hours moved_to;
-    int moved_where; /* 0: the usual place */
+    int moved_where; /* The place that the session moves to, or 0 for its usual place. */
 };
 
 struct model_session {
@@ -76,16 +81,19 @@ struct model {
     struct timetable first[PROGRAMMES + 1];
     struct model_publication publications[PUBLICATIONS_MAX];
     int publications_len;
-    bool is_called_off[PROGRAMMES][DAYS][SLOTS]; /* by staff, at short notice */
+    /* Whether staff have called the session off at short notice. */
+    bool is_called_off[PROGRAMMES][DAYS][SLOTS];
     struct model_session sessions[PROGRAMMES][DAYS][SLOTS];
 };
 
 enum sort model_sort(int programme);
 struct timetable model_timetable(const struct model *model, int programme, int day);
 const struct model_session *model_session(const struct model *model, struct date_of date);
-/* Call this after each publication, take-back and call-off. */
+/* Updates the model's sessions. Call it after each publication, undone publication and cancelled
+ * session. */
 void model_follow(struct model *model, int now);
-/* Whether a room's slots add up to these hours, and all that are not over are open. */
+/* Returns whether the room's slots cover exactly these hours, and each of them is open or already
+ * over. */
 bool model_has_hours(const struct model *model, int room, struct hours hours, int now);
 
 #endif

@@ -1,4 +1,5 @@
-/* What staff do to the timetables. Each step goes to the product and to the model. */
+/* The random actions of staff on the timetables. Each is applied both to the product and to the
+ * reference model. */
 #include <stdlib.h>
 
 #include "base/str.h"
@@ -24,7 +25,7 @@ static enum content_kind find_kind(int programme)
     return model_sort(programme) == ROOM ? CONTENT_ROOM : CONTENT_SERIES;
 }
 
-/* Adds up the review's sentences about people who have to be told. */
+/* Returns how many people have to be notified according to the editor's review of the draft. */
 static int read_review(struct history *h, const struct editor *editor)
 {
     struct object_sentences sentences = objects_affected(editor->studio, LANG_EN, &h->arena);
@@ -46,7 +47,8 @@ static void give_up(struct history *h, struct editor *editor, const char *why)
     studio_begin_anew(editor->studio);
 }
 
-/* Publishes the draft for the days of `one`. Returns false if the product refuses it. */
+/* Publishes the editor's draft for the days from `one.from` to `one.until`. Returns false if the
+ * product refuses it. */
 static bool publish(struct history *h, struct model_publication one, const char *object)
 {
     int now = history_now(h), n = h->model.publications_len;
@@ -76,7 +78,8 @@ static bool publish(struct history *h, struct model_publication one, const char 
     return true;
 }
 
-/* Takes the object. Returns its id, or NULL if the editor refuses it. */
+/* Puts the object into the editor's draft, and takes ownership of it. Returns its id, or NULL if
+ * the editor refuses it. */
 static const char *put(struct history *h, struct editor *editor, enum content_kind kind,
                        const char *id, json_t *object)
 {
@@ -101,7 +104,7 @@ static bool retire(struct history *h, struct editor *editor, enum content_kind k
 
 /* ---- timetables ---- */
 
-/* The keys that change a ticket come up more often. */
+/* Picks a random key to edit. Keys whose change affects a ticket are picked more often. */
 static enum key pick_key(struct history *h)
 {
     static const enum key weighty[] = {KEY_STARTS, KEY_ENDS,         KEY_SLOT_MINUTES,
@@ -192,7 +195,8 @@ static bool is_open(const struct history *h, struct date_of date)
     return session->exists && !session->is_off && session->hours.end > history_now(h);
 }
 
-/* The staff's pages for sessions make such edits. Takes the object, and returns its id. */
+/* Adds an object to the draft, as the staff's pages for sessions do. Takes ownership of the object,
+ * and returns its id. */
 static const char *draft_object(struct history *h, int programme, const char *kind, json_t *object,
                                 const char *replaced)
 {
@@ -212,7 +216,8 @@ static const char *draft_object(struct history *h, int programme, const char *ki
     return id;
 }
 
-/* A second move replaces the first, as on the staff's page. */
+/* Moves a random session. A second move of the same session replaces the first, as on the staff's
+ * page. */
 void staff_move(struct history *h)
 {
     int now = history_now(h), start = (now / DAY + history_pick(h, 0, 4)) * DAY;

@@ -16,7 +16,8 @@ constexpr int STEPS_OF_VISITORS = 5;
 constexpr int FIRST_BOOKINGS = 10;
 constexpr int ENOUGH_HISTORIES = 8;
 
-/* Returns whether the step may have changed a timetable. */
+/* Takes one random step of a visitor or of staff. Returns whether the step may have changed a
+ * timetable. */
 static bool take_step(struct history *h)
 {
     static const struct {
@@ -64,7 +65,7 @@ static bool run_history(struct history *h, uint64_t seed, struct tally *tally)
     return check_failures == 0;
 }
 
-/* Returns how many situations have never occurred. */
+/* Prints how often each situation occurred, and returns how many situations never did. */
 static int report(const struct tally *tally)
 {
 #define X(name, words) words,

@@ -1,4 +1,4 @@
-/* What visitors do, and what they learn by it. */
+/* The random actions of visitors, and what each action tells them about their tickets. */
 #include "base/str.h"
 #include "core/domain/number.h"
 #include "features/booking/concerned.h"
@@ -12,7 +12,8 @@ static struct verdict ask_hub(struct history *h, enum op_kind kind, const char *
     return world_do(h->world.hub.store, &h->world.hub.env, kind, ticket, more, PROOF_GENUINE);
 }
 
-/* The hours that the visitor reads for so many slots from this one on. */
+/* Returns the hours that a visitor is shown for a booking of `slots` slots that begins at
+ * `date`. */
 static struct hours find_hours(const struct history *h, struct date_of date, int slots)
 {
     struct hours hours = model_session(&h->model, date)->hours;
@@ -26,7 +27,8 @@ static void note_slip(struct history *h, struct holder *holder, struct hours hou
     holder->told.where = model_session(&h->model, holder->date)->where;
 }
 
-/* Returns the reason of a refusal. */
+/* Submits the holder's booking, and returns the reason in its verdict, which says why if it is
+ * refused. */
 static enum reason send_booking(struct history *h, struct holder *holder, enum situation way,
                                 int slots, const char *lead)
 {
@@ -54,7 +56,7 @@ static enum reason send_booking(struct history *h, struct holder *holder, enum s
     return ask_hub(h, OP_BOOK, holder->ticket, more).reason;
 }
 
-/* Returns the ticket, or NULL if the booking is refused. */
+/* Makes a random booking of the session. Returns its ticket number, or NULL if it is refused. */
 static const char *book(struct history *h, struct date_of date, enum situation way,
                         const char *lead)
 {
@@ -115,8 +117,9 @@ static struct holder *pick_holder(struct history *h)
     return nullptr;
 }
 
-/* A visitor who has come knows the start and the place, and expects the old length or the old
- * time of day for the end. */
+/* Checks in most holders whose session is about to begin or is running. Having come, they know its
+ * start and place. They know its end only if the length or the end's time of day is as they were
+ * told. */
 void visitors_check_in(struct history *h)
 {
     int now = history_now(h);
@@ -149,7 +152,7 @@ void visitors_cancel(struct history *h)
     }
 }
 
-/* The holder takes another date, or asks staff for other hours of a room. */
+/* A random ticket holder rebooks to another date, or asks staff for other hours of a room. */
 void visitors_rebook(struct history *h)
 {
     struct holder *holder = pick_holder(h);
@@ -194,7 +197,8 @@ static void hear(struct history *h, struct holder *holder, bool is_offered)
     }
 }
 
-/* Staff ring up most people on one station's list. */
+/* Simulates staff phoning most of the people on one station's list of those affected by a
+ * change. */
 void visitors_hear(struct history *h)
 {
     struct concerned_row rows[HOLDERS_MAX];

@@ -1,4 +1,5 @@
-/* When a disk image counts as getting no security updates. */
+/* Tests when a machine that runs the project's disk image is reported as no longer getting security
+ * updates. */
 #define _GNU_SOURCE // NOLINT(bugprone-reserved-identifier,cert-dcl37-c,cert-dcl51-cpp)
 #include <fcntl.h>
 #include <ftw.h>
@@ -43,12 +44,15 @@ int main(void)
     char root[FOLDER_SIZE];
     folder_make(root);
     put_file(root, SOURCES, MIRROR, 100);
-    CHECK(!security_updates_are_overdue(root, NOW)); /* Its owner looks after another machine. */
+    /* A machine that is not the project's disk image is left to its owner, so it is never
+     * reported. */
+    CHECK(!security_updates_are_overdue(root, NOW));
 
     put_file(root, "usr/local/lib/yizhan-image/upkeep.py", "", 100);
     CHECK(security_updates_are_overdue(root, NOW));
     put_file(root, SOURCES, HEAD, 100);
-    CHECK(!security_updates_are_overdue(root, NOW)); /* MIRROR=none */
+    /* an image built with MIRROR=none has no package source, and is not reported */
+    CHECK(!security_updates_are_overdue(root, NOW));
     put_file(root, SOURCES, MIRROR, 13);
     CHECK(!security_updates_are_overdue(root, NOW));
 

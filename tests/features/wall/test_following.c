@@ -1,4 +1,5 @@
-/* Postings and offers over time, their pages, and the records that a release has left. */
+/* Tests postings on public boards and offers of help over time, their staff pages, and the records
+ * that an earlier release has left. */
 #include "core/store/internal.h"
 #include "features/wall/street.h"
 #include "support/check.h"
@@ -36,7 +37,8 @@ static void test_a_mistaken_delivery(struct street *s)
         world_int(s->store, "SELECT count(*) FROM ticket_event WHERE kind IN('reopen', 'done')"),
         0);
 
-    /* The claim's time has passed when the wisher says that nobody came. */
+    /* The neighbour's claim is already overdue when the resident with the wish says that nobody
+     * came. */
     step(s, id, "'step':'c'");
     pass_days(s, 2);
     CHECK(street_move(s, OP_REOPEN, wish));
@@ -46,7 +48,7 @@ static void test_a_mistaken_delivery(struct street *s)
     pass_days(s, 2);
     CHECK_INT(street_count(s, MEASURE_LATE, "claim"), 1);
     CHECK_INT(street_count(s, MEASURE_DUE, nullptr), 0);
-    pass_days(s, 3); /* It lapses a working day after it was due. */
+    pass_days(s, 3); /* The claim lapses a working day after it was due. */
     CHECK_STR(world_state(s->store, claim), "refused");
 
     CHECK(street_file(s, "claim", TEXT(",'posting':'%s'", id)) != nullptr);
@@ -79,7 +81,8 @@ static void test_the_public_sentence(struct street *s)
     const char *work = street_file_taken(s, "wish", ""), *id = street_post(s, "works", work);
     CHECK(street_shows(s, "walls/works", "wall.new"));
     CHECK(street_shows(s, TEXT("walls/works/%s", id), "posting.words"));
-    CHECK(!street_shows(s, TEXT("walls/works/%s", id), "posting.fund")); /* The wall has none. */
+    /* This wall has no fund, so the page does not mention one. */
+    CHECK(!street_shows(s, TEXT("walls/works/%s", id), "posting.fund"));
     CHECK(street_move(s, OP_DONE, work));
     instant done_at = s->world.clock.wall;
     pass_days(s, 5);
@@ -185,7 +188,9 @@ static void test_a_giver_whom_a_release_closed(struct street *s)
     CHECK_INT(world_int(s->store, "SELECT closed_at FROM request"), closed_at);
 }
 
-/* Today is Tuesday 24 November, and a contact gives five working days. */
+/* Tests the due day of a request for a show on a chosen date, once staff have contacted the
+ * resident. Today is Tuesday 24 November, and the form allows five working days after that
+ * contact. */
 static void test_an_invitation(struct street *s)
 {
     static const struct {
@@ -202,7 +207,8 @@ static void test_an_invitation(struct street *s)
     CHECK_INT(street_count(s, MEASURE_LATE, nullptr), 2);
 }
 
-/* The forms of early releases have no days_after_contact. */
+/* Tests the due day of a request for a chosen date if its form has no days_after_contact, like
+ * those of early releases. */
 static void test_an_invitation_on_an_old_form(struct street *s)
 {
     const char *soon = street_file_taken(s, "old", ",'fields':{'day':'2026-11-25'}");

@@ -1,6 +1,6 @@
-/* Walks every pair of moves on a posting and on an offer, from several beginnings. A model is told
- * only which moves were accepted, and says what the wall, the lists and the figures must show.
- * Without --all, it takes every seventh pair. */
+/* Tries every pair of actions (moves) on a public board's posting and on an offer of help, from
+ * several initial states. A reference model is told only which moves were accepted, and says what
+ * the board, the lists and the figures must show. Without --all, every seventh pair is tried. */
 #include <stdio.h>
 #include <string.h>
 
@@ -11,11 +11,13 @@
 #include "support/check.h"
 
 enum fate { UNFILED, OPEN, DONE, REFUSED, WITHDRAWN };
-/* The wisher or giver; then the claimer or the first family; then the second family. */
+/* The parties of a test. OWN is the person who wishes or gives, FIRST is the claimer or the first
+ * family, and SECOND is the second family. */
 enum { OWN, FIRST, SECOND, PARTIES };
 
 struct model {
-    const char *subject, *id; /* the wall or the giver's form; the posting or the offer */
+    /* `subject` names the wall or the giver's form, and `id` names the posting or the offer. */
+    const char *subject, *id;
     const char *tickets[PARTIES];
     enum fate fates[PARTIES];
     bool is_claimed, has_begun, is_fulfilled, is_down, owes_call, has_closed_claim;
@@ -27,7 +29,7 @@ static const struct move {
     char letter;
     enum op_kind kind;
     int party;
-    const char *members; /* NULL: it moves the party's request */
+    const char *members; /* The op's JSON members. If NULL, the op is on the request of `party`. */
 } moves[] = {
     {'t', OP_TAKE, OWN, nullptr},
     {'d', OP_DONE, OWN, nullptr},
@@ -107,7 +109,8 @@ static void expect_on_wall(struct model *m, char letter)
     m->supporters += letter == 's';
 }
 
-/* The donation is one wheelchair, and the barber never runs out. */
+/* Returns whether the offer should be listed. The donation is a single wheelchair, which can be
+ * given once, while the barber's offer never runs out. */
 static bool is_listed(const struct model *m)
 {
     int given = 0;
@@ -145,7 +148,8 @@ static void expect(struct model *m, const struct move *move)
 
 /* ---- the hub ---- */
 
-/* Each pair files new requests, so their count gives its offer a name of its own. */
+/* Returns a unique name for the offer. The count of tickets makes it unique, because each pair of
+ * moves files new requests. */
 static const char *name_offer(struct street *s)
 {
     return TEXT("Gift%dx", (int)s->tickets);
@@ -224,7 +228,8 @@ static struct model begin(struct street *s, const struct beginning *beginning)
 
 /* ---- comparing ---- */
 
-/* Of all pairs so far, so that a move which touches an earlier pair's records is noticed. */
+/* The totals over all pairs of moves so far. They reveal a move that touches the records of an
+ * earlier pair. */
 struct totals {
     int64_t fates[WITHDRAWN + 1], posted, fulfilled, offers, needs, ordered;
 };

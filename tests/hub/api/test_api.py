@@ -1,4 +1,5 @@
-"""The API of a real hub: its answers fit the OpenAPI file, and the example settles a request."""
+"""Tests the API of a real hub: its responses fit the OpenAPI file, and the example client program
+settles a request."""
 
 import copy
 import http.client
@@ -28,7 +29,8 @@ A_LAMP = {"station": "demo", "kind": "street-light",
 
 
 def forbid_other_members(schema):
-    """Clients must accept new members, but the test must notice any that is not described."""
+    """Changes the JSON schema so that it forbids undescribed members. Clients must accept new
+    members, but the test must notice any that is not described."""
     if isinstance(schema, dict):
         if schema.get("type") == "object" and "properties" in schema:
             schema.setdefault("additionalProperties", False)
@@ -81,7 +83,8 @@ def read_order(path):
 
 
 def list_notes(request):
-    """True stands for a note that is withheld."""
+    """Returns the notes in the request's history, with True in place of each note that is
+    withheld."""
     notes = (step.get("note", step.get("note_is_personal")) for step in request["history"])
     return [note for note in notes if note]
 
@@ -102,14 +105,16 @@ class ApiTest(StageTest):
         return self.hub.ctl("api", "add", "--name", name, *options).strip()
 
     def visit(self, count):
-        """Enrols a kiosk, which files one request of each of the first kinds."""
+        """Enrols a simulated kiosk, which files one request of each of its first `count` kinds.
+        Returns their ticket numbers."""
         return subprocess.run(
             [os.path.join(BIN, "counter-visitor"), self.kiosk, str(self.hub.port), self.hub.enrol(),
              str(count), "灯不亮"], check=True, timeout=PATIENCE_S, stdout=subprocess.PIPE,
             text=True).stdout.split()[::2]
 
     def send(self, path, body=None, number="", once=None, method=None, **query):
-        """Makes one call and records it. Returns the status and the answer."""
+        """Makes one API call and records it for validation. Returns the HTTP status and the parsed
+        response."""
         method = method or ("get" if body is None else "post")
         headers = {} if body is None else {"Idempotency-Key": once or str(uuid.uuid4())}
         target = f"/api/v1{path.format(number=number)}?{urllib.parse.urlencode(query)}"
@@ -130,7 +135,8 @@ class ApiTest(StageTest):
         return reply.status, answer
 
     def call(self, expected, *arguments, **options):
-        """The same, but it waits when the hub says that the calls come too often."""
+        """Makes a call like send, but retries while the hub answers 429 (too many requests), and
+        checks the status."""
         deadline = time.monotonic() + PATIENCE_S
         while (got := self.send(*arguments, **options))[0] == 429 and time.monotonic() < deadline:
             time.sleep(0.1)
@@ -152,7 +158,8 @@ class ApiTest(StageTest):
         kinds = self.call(200, "/kinds", station="demo")["kinds"]
         self.assertEqual({question["type"] for kind in kinds for question in kind["questions"]},
                          {"choice", "choices", "text", "number", "date", "halfdays", "place"})
-        # The lamp comes last and is completed, because a neighbour's claim counts in no figure.
+        # The request about a lamp is filed last, because the last one is completed below and must
+        # count in the figures, which a neighbour's claim would not.
         for kind in sorted(kinds, key=lambda kind: kind["id"] == A_LAMP["kind"]):
             number = self.call(201, "/requests", fill_in(kind, station))["request"]["number"]
             self.call(200, "/requests/{number}/personal", number=number)
@@ -173,10 +180,11 @@ class ApiTest(StageTest):
         self.begin(content=str(ROOT / "kiosk-config"))
         self.visit(0)
         kinds, number = self.use_every_operation()
-        # The ordinary kind that shares the confidential ones' title is kept back like them.
+        # An ordinary kind of request that has the same title as the confidential kinds is withheld
+        # from the API too.
         self.assertFalse({"appointment", "mediation"} & {kind["id"] for kind in kinds})
         listed = self.call(200, "/requests", limit=100)["requests"]
-        self.assertEqual(len(listed), len(kinds) + 1)  # One more is the work order.
+        self.assertEqual(len(listed), len(kinds) + 1)  # The extra request is the work order.
         self.move(409, number, move="take")
         self.move(413, number, move="done", note="x" * 20000)
         self.call(422, "/requests", {"station": "riverside"})
@@ -194,7 +202,7 @@ class ApiTest(StageTest):
         self.assertEqual(
             {(call["path"], call["method"]) for call in self.calls if call["status"] < 300},
             {(path, method) for path, all_of in description["paths"].items() for method in all_of})
-        # The validator notices faults in the file and in an answer.
+        # Check that the validator notices faults, both in the OpenAPI file and in a response.
         wrong = copy.deepcopy(next(call for call in self.calls if call["status"] == 201))
         wrong["answer"]["request"].update(yours=1, colour="red", filed_at="today")
         del description["info"]["version"]
@@ -205,7 +213,8 @@ class ApiTest(StageTest):
 
     def test_keys_are_shown_once(self):
         self.begin(tls=True)
-        self.assertEqual(self.hub.get("/api/v1/stations")[0], 401)  # on the kiosks' port
+        # The API answers on the kiosks' port too, and needs a key there.
+        self.assertEqual(self.hub.get("/api/v1/stations")[0], 401)
         key_id = self.key.split("_")[1]
         self.assertRegex(
             self.hub.ctl("api", "list"),
@@ -257,7 +266,8 @@ class ApiTest(StageTest):
         self.check_answers()
 
     def start_example(self, *options):
-        """The example has not changed since release 78d5200c."""
+        """Starts the API's example client as a webhook receiver. That program has not changed since
+        release 78d5200c."""
         port, orders = free_port(), pathlib.Path(self.stage.folder, "orders")
         said = self.hub.ctl("channel", "add", "--id", "city", "--kind", "webhook",
                             "--url", f"http://127.0.0.1:{port}/")
@@ -281,7 +291,8 @@ class ApiTest(StageTest):
         clerk = Client(self.hub.port)
         clerk.sign_in(self.hub.ctl("staff", "add", "--id", "sun", "--name", "孙姐", "--role", "head",
                                    "--station", "demo"))
-        # The second form is one that an earlier release has made.
+        # The second case posts the form as an earlier release rendered it, without the warning that
+        # the other system sees the note. The note must then be withheld from that system.
         for number, more in (told, {}), (untold, {"system_notice": ""}):
             page = clerk.get("/counter/matter/%s/transfer" % number.replace("-", ""))
             self.assertRegex(page.body.decode(), "如果转给[^<]*路灯所[^<]*也看得到这段话")
@@ -317,7 +328,7 @@ class ApiTest(StageTest):
         self.assertEqual(forger.getresponse().status, 401)
         forger.close()
 
-        # From here on only a webhook makes the example look.
+        # From here on, the example program asks the API only when a webhook wakes it.
         _, repair, _, legal = self.visit(4)
         order, = wait_until(lambda: list(orders.glob("*.json")), "the work order")
         request = json.loads(order.read_bytes())

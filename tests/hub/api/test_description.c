@@ -43,7 +43,8 @@ static void check_operation(const json_t *file, const json_t *operation,
               endpoint->right >= 0 ? api_right_word((enum api_right)endpoint->right) : "");
 }
 
-/* Removes each operation that the code has. */
+/* Checks the code's endpoints against the OpenAPI file, and removes each from `file`, so that only
+ * unimplemented operations remain. */
 static void test_operations(json_t *file)
 {
     json_t *paths = json_object_get(file, "paths");

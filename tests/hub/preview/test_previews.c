@@ -1,4 +1,5 @@
-/* The hub's side of the preview, with shell scripts in the place of the preview program. */
+/* Tests how the hub runs the program that draws the editor's previews, with shell scripts standing
+ * in for that program. */
 #include <stdatomic.h>
 #include <stdio.h>
 #include <string.h>
@@ -16,7 +17,8 @@
 struct stage {
     char folder[FOLDER_SIZE];
     struct env env;
-    atomic_llong now_ms, step_ms; /* The clock moves by one step whenever it is read. */
+    /* The fake clock advances `now_ms` by `step_ms` whenever it is read. */
+    atomic_llong now_ms, step_ms;
     struct previews *previews;
     struct arena arena;
 };
@@ -55,7 +57,8 @@ static void begin(struct stage *stage)
 
 static void end(struct stage *stage)
 {
-    CHECK(waitpid(-1, nullptr, WNOHANG) == -1 && errno == ECHILD); /* No program is left behind. */
+    /* No child process is left behind. */
+    CHECK(waitpid(-1, nullptr, WNOHANG) == -1 && errno == ECHILD);
     previews_destroy(stage->previews);
     arena_fini(&stage->arena);
     fixture_remove(stage->folder);

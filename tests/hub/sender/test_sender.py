@@ -60,7 +60,8 @@ class SenderTest(StageTest):
         self.visit(0, "sos")
 
     def outbox(self, ref):
-        """Each channel's "STATE CODE" for a message."""
+        """Returns {channel: "STATE CODE"} for the notifications with this ref: each one's delivery
+        state and the provider's result code."""
         rows = self.hub.rows("SELECT channel, state, code FROM notification WHERE ref = ?", ref)
         return {row["channel"]: f"{row['state']} {row['code']}".strip() for row in rows}
 
@@ -75,7 +76,8 @@ class SenderTest(StageTest):
                              re.MULTILINE)[1])
 
     def pass_time(self, seconds):
-        """A command of yizhanctl wakes the hub, which then sees the new time."""
+        """Advances the clock and runs a yizhanctl command, which wakes the hub so that it sees the
+        new time."""
         self.stage.clocks.pass_s(seconds)
         self.hub.enrol()
 
@@ -144,7 +146,8 @@ class SenderTest(StageTest):
         self.expect("gas", aliyun="queued isv.BUSINESS_LIMIT_CONTROL")
 
     def expect_in_time(self, ref, seconds, **expected):
-        """Lets the seconds pass in the steps that the hub needs between two questions."""
+        """Lets the seconds pass and then checks the notification's states. The clock advances in
+        steps of 45 s, so that the hub can make each of its status queries to the provider."""
         for _ in range(0, seconds, 45):
             self.pass_time(45)
             now = self.server.seconds()
@@ -259,7 +262,8 @@ class SenderTest(StageTest):
         self.press_sos()
         for account in accounts:
             account.wait_for(1, is_alarm)
-            # The alarm did not have to wait for the rest, nor for the next minute.
+            # The alarm was sent without waiting for the other queued messages or for the next
+            # minute.
             self.assertLess([is_alarm(m) for m in account.messages].index(True),
                             20 if account.kind in ("wecom", "dingtalk") else 300)
 

@@ -1,4 +1,5 @@
-/* The limits that keep a sensor's alarm from waiting behind other pushes. */
+/* Tests the limits that keep a sensor's alarm from waiting behind other messages that sensor
+ * platforms push. */
 #include "features/sensors/source.h"
 #include "hub/sensors/gate.h"
 #include "support/check.h"

@@ -73,7 +73,8 @@ class ReachTest(Station):
             return answer.read().decode()
 
     def pass_hours(self, hours):
-        """A command of yizhanctl wakes the hub, which then sees the new time."""
+        """Advances the clock and runs a yizhanctl command, which wakes the hub so that it sees the
+        new time. The manager then signs in again."""
         self.stage.clocks.pass_s(hours * 3600)
         self.hub.enrol()
         self.manager.sign_in(self.badge)
@@ -82,7 +83,8 @@ class ReachTest(Station):
         return self.manager.get(next(link for link in page.links if part in link))
 
     def attach(self, kind, device):
-        """The manager finds the device in the list, and need not type its ID."""
+        """Attaches a sensor to the resident. The manager picks it from the list of unattached
+        devices, and need not type its ID."""
         self.assertEqual(self.push(device), "not attached")
         page = self.follow(self.follow(self.manager.get(SENSORS), "/strays"), "/strays/")
         self.assertIn(device, text(page))
@@ -132,7 +134,8 @@ class ReachTest(Station):
         self.assertIn("&lt;b&gt;&amp;/1", text(self.manager.get(SENSORS + "/strays")))
 
     def silence_calls_the_manager(self):
-        self.pass_hours(24)  # The hub takes a leap of its clock for a time in which it was off.
+        # The hub treats a jump of its clock as time during which it was switched off.
+        self.pass_hours(24)
         wait_until(lambda: self.count("sensor_gap") == 1, "the gap")
         self.assertEqual(self.count("care_alert"), 0)
         self.pass_hours(24)

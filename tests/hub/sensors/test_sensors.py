@@ -1,4 +1,5 @@
-"""A real hub accepts a push only with its source's secret and signature."""
+"""Tests that a real hub accepts a sensor report only with the secret and signature of the platform
+that pushes it."""
 
 import base64
 import hashlib
@@ -76,20 +77,23 @@ class SensorsTest(StageTest):
         self.assertNotIn(path[-32:], pathlib.Path(self.hub.log).read_text(encoding="utf-8"))
 
     def check_wrong_secrets(self):
-        """The limit on wrong secrets spares a right one from the same address."""
+        """Checks that the rate limit on wrong secrets does not block a correct secret from the same
+        IP address."""
         path = self.hub.ctl("sensors", "add", "late", "--format", "aep").split()[-1]
         body = json.dumps({"deviceId": "d1", "timestamp": 1799719200000,
                            "payload": {"smoke_state": 1}})
         moment = self.stage.clocks.now().replace(microsecond=0)
         statuses = []
         while 429 not in statuses and len(statuses) < 200:
-            self.stage.clocks.set(moment)  # The limit counts by the second.
+            # The clock is kept at the same moment, because the limit counts requests per second.
+            self.stage.clocks.set(moment)
             statuses.append(self.send("/sensors/%032d" % len(statuses), body)[0])
         self.assertEqual(set(statuses), {404, 429})
         self.assertEqual(self.send(path, body), ACCEPTED)
 
     def check_the_demos_detector(self):
-        """The demo is started twice, and two presses raise one alarm."""
+        """Starts the demo's simulated smoke detector twice and presses its button each time. That
+        must raise only one alarm."""
         for _ in range(2):
             panel = SmokePanel(self.hub, self.hub.port)
             now = self.stage.clocks.now().timestamp()

@@ -22,7 +22,7 @@ yizhan_test(test_counter_studio SOURCES test_studio.c LINKS web_browser store_fi
 yizhan_test(test_counter_twins SOURCES test_twin_pages.c LINKS web_browser store_fixture hub)
 yizhan_test(test_counter_warden SOURCES test_warden.c LINKS web_browser store_fixture hub)
 
-# In a real browser.
+# These tests run in a real browser.
 foreach(name IN ITEMS admin alarm_chain alarm_link alerts care_follow crash page day drafts facts guide hall intake intake_browser jobs ledger ledger_tables life link merging neighbours new_address officer own_day phone_fit posts proxy rebook records requests residents routes sessions setup sheet shelf staying_up studio today trouble warden)
   add_test(NAME counter_${name}
     COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_${name}.py
@@ -39,7 +39,7 @@ yizhan_long_tests(test_counter_jot test_counter_logins test_counter_requests tes
   test_counter_programmes test_counter_stead test_counter_twins test_counter_warden)
 yizhan_long_tests(test_counter_admin test_counter_phone test_counter_studio test_remote_help)
 
-# In CI, tests without a browser have these subjects.
+# In CI, tests without a browser cover the same subjects, so these are marked as extra tests.
 yizhan_extra_tests(counter_admin counter_facts counter_intake_browser counter_jobs counter_posts
   counter_rebook counter_shelf counter_studio counter_warden)
 
@@ -52,5 +52,6 @@ yizhan_sample(counter_own_day a_first_visit findings_and_the_month supplies_at_t
 yizhan_sample(counter_proxy one_address)
 yizhan_sample(counter_trouble somebody_else_moved_it two_at_one_browser)
 
-# In CI, the features' own tests, counter_ledger and counter_requests have these subjects.
+# In CI, the features' own tests, counter_ledger and counter_requests cover the same subjects, so
+# these are marked as extra tests.
 yizhan_extra_tests(counter_ledger_tables counter_merging counter_sessions)

@@ -85,12 +85,14 @@ class GuidePictures(PageTest):
         self.browser.resize((PC_WIDTH, 768))
 
     def take(self, name, top=None):
-        """`top` selects the element at which the picture begins, if that is not the page's top."""
+        """Takes the guide's picture `name` of the current page. `top` selects the element at which
+        the picture begins, if that is not the page's top."""
         width, height = self.sizes[name]
         shown = PHONE_WIDTH if name.startswith("phone-") else PC_WIDTH
         size = (shown, round(height * shown / width))
         self.browser.resize(size)
-        self.browser.click("h1")  # The first click turns the sound on.
+        # A first click lets the page play sound, which removes its warning that sound is off.
+        self.browser.click("h1")
         self.browser.run("scrollTo(0, 0)")
         if top:
             self.browser.run(
@@ -103,7 +105,8 @@ class GuidePictures(PageTest):
         browser = self.browser
         self.sign_in_as("greeter")
         browser.follow(".queue .primary")
-        # A request about danger would put its alarm's red bar above every later picture.
+        # Enter a harmless request. One about a danger would put its alarm's red bar above every
+        # later picture.
         browser.go("/new")
         browser.click("#jot-what")
         browser.type("厨房水管漏水")

@@ -36,8 +36,8 @@ INLINE = {"a", "b", "i", "u", "small", "span", "strong", "em", "time", "svg", "c
 
 
 class Dom(html.parser.HTMLParser):
-    """One line for each tag and text. Attributes are sorted, and a space counts only where a
-    browser can show it."""
+    """Normalises HTML for comparing pages, with one line for each tag and text. Attributes are
+    sorted, and a space is kept only where a browser can show it."""
 
     def __init__(self, text):
         super().__init__()
@@ -66,7 +66,8 @@ class Dom(html.parser.HTMLParser):
 
 
 def shape(path):
-    """Pages of one shape are made by the same code."""
+    """Returns a key for a URL path in which its ids and numbers are replaced by *. Pages with the
+    same key are made by the same code."""
     path, _, query = path.partition("?")
     steps = [re.sub(r"^(?=.*\d).*", "*", step) for step in path.split("/")]
     depth = {"ledger": 5, "content": 4, "admin": 4, "new": 4, "demo": 4}.get("".join(steps[2:3]), 3)

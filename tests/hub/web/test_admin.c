@@ -1,4 +1,5 @@
-/* 人员和设备: what a manager can do, and what nobody can. */
+/* Tests what a manager may do on the page 人员和设备 (staff and devices), and what no account may
+ * do. */
 #include <stdio.h>
 #include <string.h>
 
@@ -16,7 +17,7 @@
 struct stage {
     struct counter_world home;
     struct store *hub;
-    struct browser head; /* wang, of the station demo */
+    struct browser head; /* The browser of wang, the manager of the station "demo". */
     char badge[BADGE_CODE_SIZE];
 };
 
@@ -48,11 +49,13 @@ static void end(struct stage *stage)
 
 static int64_t count_ops(const struct stage *stage)
 {
-    /* A refused look at a page is recorded as a refused op. */
+    /* `read` ops are not counted, because even a refused attempt to view a page is recorded as
+     * one. */
     return world_int(stage->hub, "SELECT count(*) FROM op WHERE kind <> 'read'");
 }
 
-/* The page's text from the end of `mark` to the next tag or quote; "" if it has no such mark. */
+/* Copies the page's text from the end of `mark` to the next tag or quote, or "" if the page lacks
+ * `mark`. */
 static void read_after(const struct browser *browser, const char *mark, char *out, size_t size)
 {
     const char *at = strstr(browser->html, mark);
@@ -82,7 +85,8 @@ static bool can_sign_in(struct stage *stage, const char *code, const char *typed
     return is_in;
 }
 
-/* The fields with the version of the page's form, to be sent any number of times. */
+/* Writes to `out` the form fields together with the hidden `version` of the page's form, so that
+ * the test can send the same form several times. */
 static void keep_form(const struct browser *browser, const char *fields, char *out, size_t size)
 {
     char version[ADMIN_VERSION_SIZE];
@@ -238,7 +242,8 @@ static void test_changing_renewing_and_ending(void)
 
     post(head, "/admin/end/li", "");
     CHECK(!can_sign_in(&stage, secrets.code, secrets.pin));
-    post(head, "/admin/renew/li", form); /* an old tab does not reopen the account */
+    /* resending the form from an old tab must not reopen the ended account */
+    post(head, "/admin/renew/li", form);
     CHECK(!find(&stage, "li").is_active);
     look(head, "/admin/renew/li");
     submit(head, "/admin/renew/li", "");
@@ -333,7 +338,7 @@ static void test_no_power_over_others(void)
     CHECK_INT(kiosk_tokens_count_open(stage.hub, "other", 0), 0);
     CHECK_INT(count_ops(&stage), ops);
 
-    /* The rule holds without the pages too. */
+    /* account_check must refuse this change of an account even when the web pages are bypassed. */
     struct member qian = find(&stage, "qian"), li = find(&stage, "li");
     str_copy(li.station, sizeof li.station, "other");
     CHECK_INT(account_check(stage.hub, &(struct account_change){ACCOUNT_CHANGE, &qian, &li}),
@@ -402,7 +407,8 @@ static void test_kiosks(void)
     CHECK(says(head, "Lobby没纸了") && says(head, "count due\">1<"));
     look(head, "");
     CHECK(says(head, "Lobby") && says(head, "没纸了") && strstr(head->html, "demo-1") == nullptr);
-    CHECK(world_holds(world)); /* it rebuilds */
+    /* world_holds also rebuilds the tables from the op log and checks that they are unchanged. */
+    CHECK(world_holds(world));
     CHECK_STR(kiosk_name(stage.hub, &arena, LANG_EN, "demo-1"), "Lobby");
     post(head, "/admin/name/demo-1", "name=");
     CHECK_STR(kiosk_name(stage.hub, &arena, LANG_EN, "demo-1"), "Kiosk 1");
@@ -445,7 +451,9 @@ static void test_a_single_failure_of_a_channel_is_shown(void)
            "s", "group");
     look(&stage.head, "/admin");
     CHECK(says(&stage.head, "上一次没发成"));
-    db_run(stage.hub->db, "DELETE FROM channel WHERE id = ?1", "s", "group"); /* It has no op. */
+    /* No op made this row, so it is deleted before the final check that rebuilding the tables from
+     * the op log gives the same rows. */
+    db_run(stage.hub->db, "DELETE FROM channel WHERE id = ?1", "s", "group");
     end(&stage);
 }
 
@@ -477,7 +485,9 @@ static void test_the_log_lists_refused_attempts(void)
     begin(&stage);
     hire_at(&stage.home, "other", "qian", MEMBER_HEAD, stage.badge);
     (void)snprintf(page, sizeof page, "/matter/%s", stage.home.ticket);
-    move(head, "take", "&turn=0"); /* While it waits, the greeter may open it. */
+    /* The manager takes the request first, because the greeter may open it as long as nobody
+     * has. */
+    move(head, "take", "&turn=0");
     sign_in(&far, stage.badge, pin);
     sign_in(&greeter, stage.home.badge, pin);
     for (int i = 0; i < 2; i++) {
@@ -500,7 +510,8 @@ static void test_the_log_lists_refused_attempts(void)
     CHECK(count_in_page(head, "没有权限") == 3 && count_in_page(head, "看了有姓名的页面") == 0);
     CHECK_INT(world_int(stage.hub, "SELECT count(*) FROM report_access"), 1);
 
-    /* She was shown another page with names instead. */
+    /* Record one access in which the member was refused a page and was shown another, with
+     * residents' names, instead. */
     struct access access;
     access_describe_reading("li", "demo", "guests", &(struct access_shown){.n = 0}, &access);
     access_describe_refusal(&(struct member){.id = "li"}, "care\"<b>", &access);
@@ -509,7 +520,7 @@ static void test_the_log_lists_refused_attempts(void)
     CHECK(count_in_page(head, "tag red") == 4 && says(head, "/ledger/care\">探访关爱"));
     CHECK_INT(world_int(stage.hub, "SELECT count(*) FROM report_access"), 2);
 
-    /* A page is named by its title, and never by its path. */
+    /* The access log names a page by its title, and never by its path. */
     note_reading(&stage, "li", "demo", "moves/in/some-record");
     note_reading(&stage, "li", "demo", "ledger/roster/some-record");
     note_reading(&stage, "li", "demo", "unknown/some-record");
@@ -578,7 +589,8 @@ static void test_the_log(void)
     end(&stage);
 }
 
-/* The migration finds the same entries in the ops that are recorded when they happen. */
+/* The migration must derive from old ops the same audit entries as are recorded when the ops
+ * happen. */
 static void test_looks_from_before_the_upgrade(void)
 {
     static const char entries[] =

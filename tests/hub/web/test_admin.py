@@ -1,4 +1,5 @@
-"""人员和设备 in a real browser: a printed badge signs in, and a printed code enrols a real kiosk."""
+"""Tests the page 人员和设备 (staff and devices) in a real browser: a printed badge signs in, and a
+printed enrolment code enrols a real kiosk."""
 
 import base64
 import os
@@ -10,7 +11,7 @@ import unittest
 
 from pages import Clerk, PageTest
 
-import stage  # pages has put its folder on the path
+import stage  # Importing `pages` has put this module's folder on the search path.
 from escpos import read_codes
 from paths import ROOT
 
@@ -76,7 +77,8 @@ class Administration(PageTest):
         return types.SimpleNamespace(badge=code, pin=pin)
 
     def enrol_kiosk(self, name):
-        """Returns the kiosk and its id."""
+        """Enrols a real kiosk with the code that the staff page prints, and names it. Returns the
+        kiosk and its id."""
         browser = self.browser
         self.open("/admin")
         browser.follow("#kiosks header a")
@@ -89,7 +91,7 @@ class Administration(PageTest):
         self.stage.kiosks.append(kiosk)
         kiosk.start().scan_until(code, lambda tree: "还没有登记码" not in tree.text())
         kiosk.wait_online()
-        browser.follow("#enrolment a.primary")  # It appears by itself.
+        browser.follow("#enrolment a.primary")  # This link appears without a reload.
         self.fill("#name", name)
         self.check("name")
         kiosk_id = browser.value("location.pathname").split("/")[-1]
@@ -99,7 +101,7 @@ class Administration(PageTest):
         return kiosk, kiosk_id
 
     def fetch_log(self, kiosk_id):
-        """The kiosk's answer appears without a reload."""
+        """Asks the kiosk for its log on the staff page. The log must appear without a reload."""
         self.open("/admin/kiosk/" + kiosk_id)
         self.browser.follow("#kiosk [value=log] ~ button")
         self.browser.wait("document.querySelector('#kiosk-log').innerText.includes('online')")

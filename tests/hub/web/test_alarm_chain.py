@@ -1,4 +1,5 @@
-"""The alarm check and a drill, with a real hub, a browser and servers for the messages."""
+"""Tests the alarm check and an alarm drill, with a real hub, a browser and mock messaging
+services."""
 
 import pathlib
 import re
@@ -33,7 +34,8 @@ class AlarmChainTest(PageTest):
         (content / "demo" / "duties.yaml").write_text(ROTA, encoding="utf-8")
         self.server = self.enterContext(MessagingServer(now=self.stage.clocks.now))
         self.robot, self.hook = self.server.add("wecom"), self.server.add("webhook")
-        # These are the wordings of release 78d5200c, whose call needs a dedicated number.
+        # Register the templates of release 78d5200c, whose voice call needs a dedicated caller
+        # number.
         self.phones = self.server.add("aliyun", caller="01088888888")
         self.phones.register("T1", "text", "${station}在${time}有紧急情况：${what}。")
         self.phones.register("T2", "call", "${station}在${time}有紧急情况，${what}。")
@@ -89,13 +91,15 @@ class AlarmChainTest(PageTest):
         self.check_page(browser, "drill-running")
         self.stage.clocks.pass_s(180)
         phone = Form(self.hub.url)
-        phone.ask("/v1/hello", {})  # wakes the hub, which has slept through the jump
+        # This request wakes the hub, which has not yet noticed the clock's jump.
+        phone.ask("/v1/hello", {})
         self.phones.wait_for(1, lambda one: (one.way, one.phone) == ("call", MANAGER_PHONE),
                              PATIENCE_S)
         self.assertIn("不能做这一步", phone.ask(link, {"member": "nobody"})[1])
         self.assertIn("演练通过", phone.ask(link, {"member": "li"})[1])
         self.wait_post("li接了")
-        browser.wait_for("#answer.unconfirmed")  # The manager was called too, and did not take it.
+        # The manager was called too, and did not take the alarm.
+        browser.wait_for("#answer.unconfirmed")
         self.assertIn("平台收下了，还没确认打通：wang", browser.text())
         self.check_page(browser, "alarm-chain-unconfirmed")
 

@@ -33,7 +33,7 @@ class AlarmLinkTest(PageTest):
         self.link = self.make_link(self.alarm()["id"])
 
     def make_link(self, alarm):
-        """Computes it as the protocol describes, with the key of this test's hub."""
+        """Computes the alarm's link as the protocol describes, with the key of this test's hub."""
         text = pathlib.Path(self.hub.db + ".key").read_text(encoding="ascii")
         keys = dict(re.findall(r"^(\S+) (\w{64})$", text, re.M))
         mac = hashlib.blake2b(b"yizhan.alarm_link.1\0" + bytes.fromhex(alarm), digest_size=16,
@@ -85,7 +85,8 @@ class AlarmLinkTest(PageTest):
                          [(member == first, member != first) for member in members])
         self.assertEqual(self.count_ops(), 1)
         self.stage.clocks.pass_s(600)
-        self.phone.ask("/v1/hello", {})  # wakes the hub, which has slept through the jump
+        # This request wakes the hub, which has not yet noticed the clock's jump.
+        self.phone.ask("/v1/hello", {})
         wait_until(lambda: self.alarm()["taken_at"] == 0, "the lapse")
         self.assertIn("没人确认，所以又在叫人", self.phone.ask(self.link)[1])
 
@@ -141,7 +142,7 @@ class AlarmLinkTest(PageTest):
         self.sign_in(browser, self.li)
         browser.stop_pulse()
         browser.run("refresh = checkAlerts = takeAlerts = async () => {}")
-        browser.wait("!isRefreshing")  # A copy of the page may be on its way.
+        browser.wait("!isRefreshing")  # Waits for any refresh of the page that is under way.
         Tab(first, path).submit('value="alarm.take"')
         browser.follow("#alerts button")
         self.assertRegex(browser.text(), "(?s)wang在路上.*刚才点的没有记下.*我先到了")

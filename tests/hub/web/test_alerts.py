@@ -1,4 +1,5 @@
-"""The PC sounds and changes its title, also in a background tab and after the login locks."""
+"""Tests that the staff web page plays a sound and changes its title for an alert, also in a
+background tab and after the login has locked."""
 
 import os
 
@@ -15,7 +16,8 @@ OscillatorNode.prototype.start = function () {
   window.rangAs = navigator.audioSession?.type;
   start.call(this);
 };"""
-# Holds back each copy of the page that the hub has sent, until the test calls its function.
+# This script holds back each refresh of the page that the hub has sent, until the test releases it
+# by calling its function.
 HOLD_COPIES = """window.held = [];
 const ask = askHub;
 askHub = async (address, patience) => {
@@ -27,7 +29,8 @@ askHub = async (address, patience) => {
 
 class AlertsTest(PageTest):
     def expect(self, browser, title):
-        """Asks the hub at once, instead of waiting for the page's timer."""
+        """Makes the page poll the hub for alerts at once, instead of at its timer, and waits for
+        this title and a tone."""
         browser.run("tones.length = 0; checkAlerts()")
         browser.wait("document.title.includes('%s') && tones.length" % title)
 
@@ -42,7 +45,8 @@ class AlertsTest(PageTest):
         self.file("-", 0, "sos")
         browser.wait("document.title.includes('有险情') && tones.includes('square')")
 
-        # The copy from before the alarm does not silence it, and the page asks for a newer one.
+        # A refresh that was fetched before the alarm does not silence the alarm, and the page asks
+        # for a newer one.
         browser.run("held[0]()")
         browser.wait("held.length === 2")
         self.assertIn("有险情", browser.value("document.title"))
@@ -73,7 +77,8 @@ class AlertsTest(PageTest):
 
     def test_the_pc_sounds(self):
         self.begin(count=0, words="", content=os.path.join(ROOT, "kiosk-config"))
-        browser = self.open_browser(is_whole=True)  # The headless shell hides no tab.
+        # The full browser is needed, because the headless shell never treats a tab as hidden.
+        browser = self.open_browser(is_whole=True)
         browser.ask("Page.enable")
         browser.ask("Page.addScriptToEvaluateOnNewDocument", source=LISTEN)
 
@@ -85,7 +90,8 @@ class AlertsTest(PageTest):
         browser.follow(".calls button")
         self.assertEqual(browser.value("document.title"), "今天 · 值班台")
 
-        # A page that was opened without a click says that it cannot sound, and does so after one.
+        # A page that was opened without a click says that it cannot play sound. After a click, it
+        # plays sound.
         browser.open(self.page + "/counter/ledger/")
         browser.wait("document.body.innerText.includes('提醒声还没开')")
         self.file("-", 8, "灯不亮")

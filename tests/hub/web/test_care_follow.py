@@ -1,5 +1,6 @@
-"""Failed visits and stays in hospital on 今天 and the care pages, for officers and a manager of all
-stations. With YIZHAN_SHOTS set to a folder, it saves pictures of the pages there."""
+"""Tests failed care visits and hospital stays on the start page 今天 (Today) and the care pages,
+for community workers and a manager of all stations. With YIZHAN_SHOTS set to a folder, it saves
+pictures of the pages there."""
 
 import os
 import pathlib

@@ -1,5 +1,5 @@
-"""A crash is reported, and a browser does not repeat it. The test restarts the programs as their
-units would."""
+"""Tests that a crash of the hub is reported, and that an open browser does not trigger it again.
+The test restarts the programs as their systemd units would."""
 
 import http.client
 import os
@@ -60,7 +60,8 @@ class CrashTest(PageTest):
         return client
 
     def count_messages(self):
-        """Counts the messages about crashes after the hub's next look at its health."""
+        """Waits for the hub's next periodic health check, and returns the number of notifications
+        about crashes."""
         self.stage.clocks.pass_s(61)
         now = int(self.stage.clocks.now().timestamp())
 
@@ -82,14 +83,15 @@ class CrashTest(PageTest):
         browser.follow("#alerts .alarm a")
         page = browser.value("location.pathname")
 
-        # An ordinary restart stops no page.
+        # An ordinary restart of the hub must not make an open page stop refreshing itself.
         self.hub.stop()
         browser.wait("isBehind")
         self.hub.start()
         browser.wait("!isBehind && !isRefreshing && asked.includes(location.pathname)")
         self.assertFalse(browser.value("isPaused()") or self.report.exists())
 
-        browser.run("isLocking = true")  # The page waits until the test has seen the hub start.
+        # Keep the page from refreshing until the test has seen the hub start.
+        browser.run("isLocking = true")
         planted = self.plant("counter_show_ledger")
         browser.run("isLocking = false; isBehind = true")
         self.restart_after_crash()
@@ -112,7 +114,7 @@ class CrashTest(PageTest):
         self.assertIn(" counter_show_ledger(", planted.read_source(self.report))
         self.assertIn("/counter/ledger/", self.wait_for_message())
 
-        # The reader may try again. Nobody gets a second message.
+        # The user may try the page again, and staff get no second message about the crash.
         browser.click("#paused button")
         self.restart_after_crash()
         browser.open(self.page + "/counter")

@@ -1,4 +1,5 @@
-"""What is typed into a form stays with that form, its resident and its author."""
+"""Tests the saved drafts of staff forms: what is typed into a form stays with that form, its
+resident and its author."""
 
 import html
 import os
@@ -39,7 +40,8 @@ class Tab:
         self.submit(part, **{**read_values(form), "part": part, **values})
 
     def text(self):
-        """The page without its markup, whose random ids may contain any few digits."""
+        """Returns the page's text without its markup, whose random ids could match the digits that
+        a test looks for."""
         return re.sub(r"<[^>]*>", " ", self.page)
 
     def write(self, text):
@@ -62,7 +64,8 @@ class DraftsTest(PageTest):
         self.her, self.him = (self.open_file(number) for number in (1, 2))
 
     def open_file(self, number):
-        """Opens a care file for that resident, and returns the resident's id."""
+        """Opens a care file for the resident with this number in the register, and returns the
+        resident's id."""
         tab = Tab(self.client, "/counter/ledger/care/files")
         for part in ("care.new", "estate.1", "building.3", "person.%d" % number):
             tab.follow(part)
@@ -77,7 +80,7 @@ class DraftsTest(PageTest):
         return len(self.hub.rows("SELECT form FROM form_draft"))
 
     def restart(self):
-        """The login ends too, while the client keeps its cookie."""
+        """Ends the client's login and restarts the hub. The client keeps its now invalid cookie."""
         cookie = "; ".join("%s=%s" % (one.name, one.value)
                            for handler in self.client.opener.handlers
                            for one in getattr(handler, "cookiejar", ()))
@@ -93,7 +96,8 @@ class DraftsTest(PageTest):
         his.submit('value="result.seen"', part="result.seen", **{"f.day": "1"})
         self.assertNotIn("胸口", self.visit(self.him).page)
 
-        # Her visit is sent from a page of the login that the restart has ended.
+        # The form for the first resident's visit is submitted from a page whose login has ended
+        # with the restart.
         answers = {"part": "result.seen", "f.words": "胸口疼", "f.day": "2"}
         self.restart()
         hers.submit('value="result.seen"', **answers)
@@ -109,7 +113,7 @@ class DraftsTest(PageTest):
         tabs = [Tab(self.client, "/counter/ledger/people/join/" + self.her) for _ in range(2)]
         for tab, name in zip(tabs, ("孙立秋", "李腊梅")):
             tab.fill("people.save", {"f.name": name, "f.phone": "139"})
-        # The back button finds each tab's own answers.
+        # Going back to a tab's address restores the answers that were typed in that tab.
         again = Tab(self.client, "/counter" + re.search(r'data-link="([^"]*)"', tabs[0].page)[1])
         self.assertIn('value="孙立秋"', again.page)
         self.assertNotIn("李腊梅", again.page)
@@ -126,7 +130,7 @@ class DraftsTest(PageTest):
         browser.click('[data-part="field.words"]')
         browser.type("头晕")
         wait_until(lambda: self.drafts() == 1, "the draft")
-        # These words cannot reach the hub until it is back.
+        # These words are typed while the hub is stopped, so they cannot reach it until it is back.
         browser.stop_pulse()
         self.hub.stop()
         browser.type("，量了血压")
@@ -153,7 +157,7 @@ class DraftsTest(PageTest):
         return browser
 
     def a_second_browser_changes_the_draft(self):
-        """Each saves what its own page shows."""
+        """Of two tabs with the same form, each saves what its own page shows."""
         first = Tab(self.client, "/counter/ledger/people/join/" + self.her)
         second = Tab(self.client, "/counter" + re.search(r'data-link="([^"]*)"', first.page)[1])
         first.fill("people.save", {"f.name": "孙小满", "f.phone": "139"})
@@ -162,7 +166,8 @@ class DraftsTest(PageTest):
         self.assertRegex(first.page, "(?s)<h1>孙小满</h1>.*tel:13900000103")
 
     def a_second_browser_changes_an_earlier_answer(self):
-        """On pages of one question each, a resident must not get somebody else's sensor."""
+        """Two tabs share the draft of a form that asks one question per page. A resident must not
+        get the sensor that was entered in the other tab."""
         self.hub.ctl("sensors", "add", "aep", "--format", "aep")
         first = Tab(self.client, "/counter/ledger/sensors/new/door-sensor/aep")
         second = Tab(self.client, "/counter" + re.search(r'data-link="([^"]*)"', first.page)[1])
@@ -189,7 +194,8 @@ class DraftsTest(PageTest):
             browser.type("孙大雪")
             wait_until(lambda before=before: self.drafts() == before + 1, "the draft")
             address = browser.value("location.search")
-            # Like a duplicate, the new tab gets the address and a copy of the session storage.
+            # As with the browser's "duplicate tab", the new tab gets the address and a copy of the
+            # session storage.
             browser.ask("Runtime.evaluate", expression="window.open(location.href)",
                         userGesture=True)
             new, = wait_until(lambda: set(browser.tabs()) - {original}, "the new tab")

@@ -1,5 +1,5 @@
-"""A manager ticks her own days in the wizard and moves an event in the editor. Her kiosk says so in
-both languages."""
+"""Tests that when a manager picks her own weekdays in the setup wizard and moves an event in the
+editor, her kiosk shows those facts in both languages."""
 
 import unittest
 

@@ -1,5 +1,5 @@
-"""The staff guide: each staff page leads to its part, nothing in it is dead, and the words that it
-gives for buttons are the programs' own."""
+"""Checks the staff guide: each staff page links to its section, no link is dead, and the button
+labels that it quotes match the programs'."""
 
 import base64
 import pathlib
@@ -99,8 +99,9 @@ class GuideTest(PageTest):
         self.assertLessEqual(browser.value("document.documentElement.scrollWidth"), 320)
 
     def test_the_words_on_buttons_exist(self):
-        """A label may leave out the number or name that its message has at either end, a plus sign
-        before it, and an explanation after it."""
+        """Checks that each button label that the guide quotes is a message of the programs. The
+        quote may leave out a number or name at either end of the message, a plus sign before it,
+        and an explanation after it."""
         labels = set()
         for path in pathlib.Path(ROOT, "assets/lang").rglob("zh.po"):
             for text in re.findall(r'^msgstr "(.+)"$', path.read_text("utf-8"), re.MULTILINE):

@@ -49,7 +49,7 @@ class Station(PageTest):
         self.begin(count=0, content=str(self.content))
 
     def import_residents(self, table):
-        """Returns their ids in the order of the table."""
+        """Imports the residents in the table, and returns their ids in the table's order."""
         path = pathlib.Path(self.stage.folder, "register.csv")
         path.write_text(table, "utf-8")
         self.hub.ctl("import", str(path), "--station", "demo", "--yes", "--take", "all")
@@ -141,7 +141,8 @@ class Intake(Station):
         form = self.clerk.get("/counter/new/request/home-repair")
         good = {"f.a.what": "tap", **DOOR, **CALLER}
         first = min(name for name in form.forms[-1].fields if ".h." in name).split(".")
-        past = ".".join([*first[:-2], str(int(first[-2]) - 1), "0"])  # No repairer comes then.
+        # The field name of a half day before the first one that the form offers.
+        past = ".".join([*first[:-2], str(int(first[-2]) - 1), "0"])
         for name, value, wrong in (
                 ("f.a.what", "", None), ("f.a.what", "gone", None), ("phone", "", None),
                 ("phone", MARKUP, None), ("f.name", "长" * 61, None),
@@ -170,7 +171,7 @@ class Intake(Station):
                                           "what": "lift", "floor": 11})
         self.assertEqual(body["shown"]["place"], ["哪栋楼", "学府苑 8 号楼"])
         self.assertEqual(self.count("sighting"), 1)
-        # The caller was at no kiosk, and has no slip.
+        # The request came by phone, so its page must not speak of a kiosk or a slip.
         page = self.clerk.get("/counter/matter/" + self.last_request()["ticket"])
         self.assertIn("<b>zhao</b> 替居民记下这件事</p>", text(page))
         form = self.clerk.get("/counter/new/request/errand-shop")

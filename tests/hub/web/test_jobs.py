@@ -12,7 +12,7 @@ import threading
 from pages import PageTest
 from hub.web.test_officer import make_photo
 
-import ending  # pages knows where these are
+import ending  # Importing `pages` has put these modules on the search path.
 from stage import CONTENT, PATIENCE_S, wait_until
 
 PC, PHONE = (1366, 768), (390, 844)
@@ -25,7 +25,8 @@ WORDS, OFFICE, REASON, RESULT = "三楼东户的软管", "郑师傅的铺子", "
 
 
 class Robot(http.server.BaseHTTPRequestHandler):
-    """A group robot that answers with its server's code, once it may."""
+    """A mock group chat bot. It waits until the test lets it respond, and then sends its server's
+    `code` as the error code."""
 
     def do_POST(self):
         self.rfile.read(int(self.headers["Content-Length"]))
@@ -230,7 +231,8 @@ class JobsTest(PageTest):
         self.send()
 
     def expect_reach(self, ticket, states, words):
-        """The newest message to a party comes to one of these states."""
+        """Waits until the newest message to a partner is in one of these states, and checks the
+        request's page."""
         newest = "SELECT state FROM notification WHERE topic = 'job' ORDER BY id DESC LIMIT 1"
         wait_until(lambda: any(row["state"] in states for row in self.hub.rows(newest)), words)
         self.open("/matter/" + ticket)
@@ -246,7 +248,7 @@ class JobsTest(PageTest):
         self.assertEqual(
             self.browser.value("document.querySelector('#job [href=\"tel:13800000009\"]')"
                                ".textContent").strip(), "138 0000 0009")
-        robot.code = 93000  # The robot was removed from its group.
+        robot.code = 93000  # This error code means that the bot was removed from its group.
         self.pass_to(ticket, "estate")
         self.pass_to(ticket, "plumber")
         self.expect_reach(ticket, ("failed",), "消息可能没发到")

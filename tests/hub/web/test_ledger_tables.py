@@ -22,7 +22,8 @@ def part(name):
 
 class Page(Tab):
     def send(self, button, **answers):
-        """Sends the form of several fields as it is shown, with these answers. A list is ticks."""
+        """Submits the form that has this button, with its shown values and these answers. A list as
+        an answer stands for ticked boxes."""
         form = next(one for one in re.findall(r"<form .*?</form>", self.page, re.S)
                     if 'value="%s"' % button in one)
         fields = {"part": button}
@@ -89,7 +90,8 @@ class LedgerTablesTest(PageTest):
         page.send("result.seen", note_2="sleep", words="夜里总醒", wish="想装个扶手")
         self.assertRegex(page.row("赵德顺"), "(?s)今天记过了.*见到了.*睡不好.*夜里总醒")
         self.assertEqual(len(self.hub.rows("SELECT op FROM request WHERE kind = 'jot'")), 1)
-        # A later look at the curtain does not hide the findings.
+        # A later check of the elder's curtain does not hide the findings of the earlier visit from
+        # the row.
         self.assertRegex(page.open("curtain.2.enter").send("result.open").row("赵德顺"),
                          "(?s)拉开.*夜里总醒")
         self.assertNotIn("打给家属", page.row("宋金花"))
@@ -97,7 +99,7 @@ class LedgerTablesTest(PageTest):
         self.assertIn("宋小梅 · 139 0000 0004", self.at("care").open("sought.3.family").text())
         page.open("sought.3.enter").send("result.no_answer")
         self.assertIn("就打 110", page.text())
-        # An alert is in every list, whatever its filters.
+        # An elder with an open alert appears in every care list, whatever its filters.
         self.assertTrue(self.at("care/day/mine/_way.patrol").row("宋金花"))
         self.assertFalse(self.at("care/day/mine/_way.patrol").row("王秀英"))
         self.assertEqual(self.entries(), ["shut", "seen", "open", "unanswered", "no_answer"])
@@ -195,7 +197,8 @@ class LedgerTablesTest(PageTest):
         browser.open(self.page + "/counter/content/wall/retire/topics-wall")
         browser.wait_for("form.retire button")
         self.show(browser, "wall-retire")
-        self.assertEqual(browser.text().count("不会跟着撤下"), 2)  # its page and its form
+        # The warning appears twice: on the page and in its form.
+        self.assertEqual(browser.text().count("不会跟着撤下"), 2)
         browser.follow("form.retire button")
         self.show(browser, "wall-review")
         self.assertIn("还有 1 条没办完", browser.text())

@@ -1,4 +1,5 @@
-"""Somebody is trapped in a flood that was reported before, and staff see one incident."""
+"""Tests a report that somebody is trapped in a flood which was reported before. Staff must see one
+incident."""
 
 import os
 import pathlib
@@ -8,7 +9,7 @@ import shutil
 from pages import Form, PageTest
 from hub.web.test_drafts import Tab
 
-import ending  # pages knows where these are
+import ending  # Importing `pages` has put these modules on the search path.
 from stage import ROOT
 
 FLOOD = {"f.a.place.at": "estate/fangji", "f.a.place.building": "3", "f.a.depth": "knee"}
@@ -16,7 +17,8 @@ FLOOD = {"f.a.place.at": "estate/fangji", "f.a.place.building": "3", "f.a.depth"
 
 class LifeTest(PageTest):
     def setUp(self):
-        """The content is a station's own, without the keys for dangers."""
+        """Starts a hub with content as a station might have written it, without the keys
+        `danger_to_life` and `fire`."""
         super().setUp()
         content = pathlib.Path(self.stage.folder, "own")
         shutil.copytree(os.path.join(ROOT, "kiosk-config"), content)

@@ -1,4 +1,4 @@
-/* Requests that are too long, and pages that outgrow their memory. */
+/* Tests HTTP requests that are too long, and staff pages that exceed their memory limit. */
 #include <string.h>
 
 #include "base/scope.h"
@@ -21,7 +21,8 @@ static void test_addresses(struct browser *head)
     CHECK_INT(head->status, 400);
 }
 
-/* Each of its steps was tried in turn, and all attempts together filled the arena. */
+/* A long, meaningless path must not exhaust the page's memory, although each of its segments is
+ * tried in turn. */
 static void test_meaningless_path(struct browser *head)
 {
     SCOPED_BUF path = {};
@@ -41,7 +42,8 @@ static size_t add_links(const char *html, char links[LINKS_MAX][LINK_SIZE], size
     for (const char *at = html; n < LINKS_MAX && (at = strstr(at, mark)) != nullptr;) {
         at += strlen(mark);
         snprintf(links[n], LINK_SIZE, "%.*s", (int)strcspn(at, "\"?#"), at);
-        bool is_new = !str_starts(links[n], "/counter."); /* the page's own files */
+        /* Links to the page's own static files are skipped. */
+        bool is_new = !str_starts(links[n], "/counter.");
         for (size_t i = 0; i < n; i++) {
             is_new = is_new && !str_equal(links[i], links[n]);
         }

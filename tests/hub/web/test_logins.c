@@ -1,4 +1,5 @@
-/* Logins across restarts and clock changes, their number, and linked phones. */
+/* Tests staff logins across restarts and clock changes, the limit on how many there are, and linked
+ * phones. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -19,7 +20,7 @@ static void save(struct counter_world *home)
     CHECK_INT(store_commit(home->world.hub.store), OK);
 }
 
-/* Nothing is saved first, as after a crash. */
+/* Restarts the staff web page without saving the logins first, as after a crash. */
 static void restart(struct counter_world *home)
 {
     counter_destroy(home->counter);
@@ -35,7 +36,8 @@ static void reboot(struct counter_world *home, int64_t wall_s)
     restart(home);
 }
 
-/* Asking is no click. */
+/* Returns whether the browser is signed in. The request is marked as automatic, so it does not
+ * count as activity. */
 static bool is_in(struct browser *browser)
 {
     browser->is_by_itself = true;
@@ -65,16 +67,17 @@ static void test_restart(void)
     CHECK_INT(counter_unsaved(home.counter), UNSAVED_CLICKS);
     save(&home);
     CHECK_INT(db_own_changes(db), changes);
-    /* The page that was open still signs ops. */
+    /* After a restart, the page that was open can still make signed ops. */
     restart(&home);
     move(&browser, "take", "");
     CHECK_STR(world_state(home.world.hub.store, home.ticket), "taken");
-    /* Signing out is stored before it is answered. */
+    /* A sign-out is stored before the hub responds, so a copy of the cookie stays invalid after a
+     * crash. */
     str_copy(copy.cookies, sizeof copy.cookies, browser.cookies);
     post(&browser, "/out", "");
     restart(&home);
     CHECK(!is_in(&copy));
-    /* A badge that is renewed while the hub is stopped. */
+    /* Renewing a badge while the hub is stopped ends its login. */
     sign_in_saved(&browser);
     hire(&home, "li", MEMBER_GREETER, home.badge);
     restart(&home);
@@ -103,7 +106,7 @@ static void test_stored_keys_need_the_cookie(void)
     CHECK(!cookie_decrypt(keys, row.id, row.box, &secrets, sizeof secrets));
     hub_keys_make(&home.world.hub.env, &other);
     CHECK(!cookie_decrypt(&other, cookie, row.box, &secrets, sizeof secrets));
-    /* A row that names another member signs nobody in. */
+    /* A stored login that was altered to name another member signs nobody in. */
     hire(&home, "wang", MEMBER_HEAD, secrets.badge);
     db_run(store_db(home.world.hub.store), "UPDATE login SET member = 'wang'", "");
     restart(&home);
@@ -132,11 +135,13 @@ static void test_idle_limit(void)
     CHECK(is_in(&browser));
     pass(&home, MINUTE_MS);
     CHECK(!is_in(&browser));
-    /* A clock that has gone back says nothing about how long the machine was off. */
+    /* If the clock has gone back over a reboot, the hub cannot tell how long the machine was off,
+     * so the login ends. */
     sign_in_saved(&browser);
     reboot(&home, -60);
     CHECK(!is_in(&browser));
-    /* A machine without a battery begins where it stopped, and learns the time later. */
+    /* A machine without a clock battery boots with the time at which it stopped. When it learns the
+     * real time later, the login must end. */
     sign_in_saved(&browser);
     reboot(&home, 5);
     save(&home);
@@ -169,7 +174,8 @@ static void test_shift_limit(void)
     stop(&home);
 }
 
-/* One member who signs in again and again pushes only her own logins out. */
+/* A member who signs in again and again displaces only her own older logins, and not a
+ * colleague's. */
 static void test_many_logins(void)
 {
     static struct counter_world home;
@@ -239,7 +245,7 @@ static void test_code(void)
     start(&home);
     sign_in(&pc, home.badge, pin);
     show_code(&pc, path);
-    /* Neither a link preview nor a wrong PIN uses it up. */
+    /* Neither a link preview nor a wrong PIN uses up the code that links a phone. */
     look(&other, path);
     CHECK(says(&other, "绑定这部手机"));
     look(&phone, path);
@@ -249,13 +255,14 @@ static void test_code(void)
     CHECK(is_in(&phone));
     post(&other, path, "pin=190283");
     CHECK_STR(other.location, "/counter?why=link_over");
-    /* A phone makes no codes. */
+    /* A linked phone cannot make codes that link further phones. */
     look(&phone, "/link");
     CHECK(says(&phone, "就是这部"));
     post(&phone, "/link", "");
     follow(&phone);
     CHECK(strstr(phone.html, "/counter/link/") == nullptr);
-    /* A code ends after five minutes, and with the login that shows it. */
+    /* A code for linking a phone expires after five minutes, or when the login that shows it
+     * ends. */
     show_code(&pc, path);
     pass(&home, 5 * MINUTE_MS);
     post(&other, path, "pin=190283");
@@ -278,7 +285,8 @@ static void test_wrong_pins(void)
     sign_in(&pc, home.badge, pin);
     link_phone(&pc, &phone);
     sign_out(&phone);
-    /* While nothing can be counted, the right PIN and a wrong one get the same answer. */
+    /* While the hub's writer thread is busy and attempts cannot be counted, the right PIN and a
+     * wrong one get the same response. */
     phone.is_writer_busy = true;
     enter_pin(&phone, "pin=190283");
     CHECK_STR(phone.location, "/counter?why=busy");
@@ -343,7 +351,8 @@ static void test_unlinking(void)
     stop(&home);
 }
 
-/* The sign-in page was reached from another site, so it was asked for without any cookie. */
+/* The sign-in page was reached from another site, so the browser requested it without its old login
+ * cookie. Signing in must work although the form's POST has that cookie again. */
 static void test_link_from_elsewhere(void)
 {
     static struct counter_world home;

@@ -1,8 +1,9 @@
-"""A clerk changes a request's kind and merges a duplicate, and both residents follow."""
+"""Tests that when a clerk changes a request's kind and merges a duplicate into it, both residents
+can follow its progress."""
 
 from pages import PageTest
 
-import ending  # pages knows where these are
+import ending  # Importing `pages` has put these modules on the search path.
 
 
 class MergingTest(PageTest):

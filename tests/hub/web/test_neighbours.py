@@ -11,7 +11,8 @@ import ending
 from stage import ROOT
 
 CALLER = {"phone": "13800000021", "f.name": "王"}
-JANUARY = (datetime.date(2026, 12, 31) - datetime.date(1970, 1, 1)).days  # plus the month's day
+# Adding a day of the month gives the day number of that date in January 2027.
+JANUARY = (datetime.date(2026, 12, 31) - datetime.date(1970, 1, 1)).days
 
 
 class NeighboursTest(PageTest):

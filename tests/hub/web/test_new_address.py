@@ -55,7 +55,8 @@ class NewAddressTest(PageTest):
         self.hub.stop()
         self.stage.clocks.pass_s(3 * test_care_follow.DAY_S)
         self.hub.start()
-        client = self.log_in(liu)  # Tomorrow's call is shown once today's alert is settled.
+        # Tomorrow's daily call to the resident is listed once today's alert is settled.
+        client = self.log_in(liu)
         self.assertIn("1 位居民没有消息", Page(client, "/counter").text())
         Page(client, f"{LEDGER}care/enter/{person}/call").send("result.phoned")
         self.assertIn("给 1 位居民打电话", Page(client, "/counter").text())

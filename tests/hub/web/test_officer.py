@@ -1,4 +1,5 @@
-"""A grid officer's day on her phone, in a real browser. ImageMagick judges the photos."""
+"""Tests a community worker's day on her phone, in a real browser. ImageMagick checks the uploaded
+photos."""
 
 import base64
 import os
@@ -18,7 +19,8 @@ MARKUP = "<img src=x onerror=a=1>"
 REGISTER = ("姓名,住址,手机号码\n王秀兰,纺机新村3栋2单元301,13800000021\n"
             "赵德顺,纺机新村3栋2单元302,13800000022\n%s,纺机新村3栋2单元401,13800000023\n"
             "周桂芳,纺机新村3栋2单元402,\n吴长发,纺机新村3栋2单元501,\n" % "<i>孙")
-# The hub gets the form, and then the signal is gone before the answer arrives.
+# This script simulates losing the signal after the hub has received a posted form, but before its
+# response arrives.
 LOSE_ANSWER = """{
   const real = window.realFetch = fetch;
   let isGone = false;
@@ -29,12 +31,13 @@ LOSE_ANSWER = """{
     return answer;
   };
 }"""
-# It also leaves a damaged entry.
+# This script fills the browser's storage, and also leaves a damaged entry in it.
 FILL_STORAGE = """localStorage.setItem("yizhan.entry.damaged", "{");
 for (let size = 1 << 23, n = 0; size >= 1 && n < 200; n++) {
   try { localStorage.setItem(n, "x".repeat(size)); } catch { size >>= 1; }
 }"""
-# As in an Android web view whose app has not switched the storage on.
+# This script removes the browser's storage, as in an Android web view whose app has not switched it
+# on.
 NO_STORAGE = """for (const name of ["localStorage", "sessionStorage"]) {
   Object.defineProperty(window, name, {value: null});
 }"""
@@ -45,7 +48,8 @@ def magick(*words, given=None):
 
 
 def make_photo(path):
-    """A phone that was held upright saves its picture on its side, and says where it was."""
+    """The photo is made like that of a phone held upright: it is stored on its side, and has a GPS
+    position."""
     jpeg = magick("convert", "-size", "1600x1200", "gradient:#d8cdb8-#7f95a3", "-fill", "#c02010",
                   "-draw", "rectangle 0,0 400,1200", "jpeg:-")
     first = struct.pack(">H HHIHH HHII I", 2, 0x112, 3, 1, 6, 0, 0x8825, 4, 1, 38, 0)
@@ -188,13 +192,16 @@ class OfficerTest(PageTest):
         for photo in photos:
             described = magick("identify", "-verbose", "-", given=photo)
             self.assertNotRegex(described, rb"(?i)exif|gps|profile")
-            shape = "%m %w %h %[fx:p{900,9}.g<0.3]"  # The red band is at the top.
+            # This format also tests that the photo's red band is at the top, so that it was turned
+            # upright.
+            shape = "%m %w %h %[fx:p{900,9}.g<0.3]"
             self.assertEqual(magick("identify", "-format", shape, "-", given=photo),
                              b"JPEG 960 1280 1")
         return photos
 
     def settle_in_a_stairwell(self):
-        """Her login ends before the signal returns."""
+        """Marks a request as done with photos while the phone has no signal. The officer's login
+        ends before the signal returns."""
         self.open_today()
         ticket = self.find_job()
         self.set_signal(False)
@@ -228,7 +235,8 @@ class OfficerTest(PageTest):
         self.check("photo")
 
     def settle_on_its_own_page(self):
-        """The page was opened with a signal, and the first answer is lost."""
+        """Marks a request as done on a page that was opened with a signal. The hub's response to
+        the first submission is lost."""
         self.open_today()
         ticket = self.find_job()
         self.browser.follow("[data-ahead=ready]")
@@ -243,7 +251,7 @@ class OfficerTest(PageTest):
         self.assertEqual([op["kind"] for op in ops], ["file", "take", "done", "photo"])
 
     def settle_from_its_request(self, ticket, link):
-        """The signal is gone between reading about the request and settling it."""
+        """Marks a request as done after the signal was lost while the officer read about it."""
         self.browser.wait_for(link + "[data-ahead=ready]")
         self.set_signal(False)
         self.browser.click(link)
@@ -268,7 +276,8 @@ class OfficerTest(PageTest):
             self.settle_from_its_request(ticket, ".actions a.primary" if is_on_its_page else row)
 
     def note_without_storage(self):
-        """An entry is sent although the storage is full, and although there is none."""
+        """Checks that the record of a visit is sent even if the browser's storage is full, or is
+        not available at all."""
         self.open_today()
         self.browser.run(FILL_STORAGE)
         self.browser.ask("Network.setBlockedURLs", urls=["*/entry/*"])
@@ -308,7 +317,8 @@ class OfficerTest(PageTest):
         self.wait_until_sent()
 
     def settle_without_script(self):
-        """Now the hub gets the camera's own file."""
+        """Marks a request as done without JavaScript, so that the hub gets the camera's original
+        file."""
         self.open_today("?lang=zh")
         ticket = self.find_job()
         self.browser.ask("Emulation.setScriptExecutionDisabled", value=True)
@@ -326,7 +336,8 @@ class OfficerTest(PageTest):
         return ticket
 
     def restore(self, backup, ticket):
-        """The backup is older than the photo, which therefore comes from the journal."""
+        """Restores the hub from a backup that is older than the request's photo, which must come
+        back from the journal."""
         photos = self.read_photos(ticket)
         self.assertEqual(len(photos), 1)
         if not self.hub.has_journal:

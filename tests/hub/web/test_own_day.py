@@ -116,7 +116,8 @@ class OwnDay(Station):
                          [{"ticket": row["ticket"]}])
 
         cells = read_cells(self.chen.get("/counter/my_month.xlsx"))
-        self.assertIn("<t>纺机新村 6 号楼</t>", cells)  # A file has no typed words.
+        # An exported file has none of the words that were typed.
+        self.assertIn("<t>纺机新村 6 号楼</t>", cells)
         self.assertIn("自己发现", cells)
         theirs = "/counter/my_month?who=chen"
         self.assertIn("燃气味很重", text(self.hire("sun", "head").get(theirs)))
@@ -327,7 +328,8 @@ class OwnDay(Station):
         self.hub.ctl("rebuild")
 
     def count_reported(self):
-        """Returns today's number of new requests, and whether the export counts each row."""
+        """Returns today's number of new requests, and the cells of the exported workbook that say
+        whether each request counts."""
         news = re.search(r"今天新来 (\d+) 件", main_part(self.chen.get("/counter/requests")))
         cells = read_cells(self.chen.get("/counter/requests.xlsx"))
         return int(news[1]), re.findall("<t>(算|不算|不算：[^<]*|自己发现，[^<]*)</t>", cells)

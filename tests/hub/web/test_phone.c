@@ -1,4 +1,5 @@
-/* The officer's start page, entries that are sent late or twice, and photos. */
+/* Tests a community worker's pages on a phone: the start page, records that are sent late or twice,
+ * and photos. */
 #include <stdio.h>
 #include <string.h>
 
@@ -166,7 +167,8 @@ static void test_a_shut_curtain_becomes_an_alert(void)
     submit(&stage.liu, "value=\"shut\"", "result=shut");
     follow(&stage.liu);
     CHECK(says(&stage.liu, text_get(LANG_ZH, MSG_CARE_STILL_SHUT)));
-    CHECK(says(&stage.liu, "/ledger/care/alerts")); /* The station's warnings are shown too. */
+    /* The page also links to the station's care alerts. */
+    CHECK(says(&stage.liu, "/ledger/care/alerts"));
     CHECK(says(&stage.liu, "tel:13800000022") && says(&stage.liu, "/visit/0/0/away"));
     CHECK(lacks(&stage.liu, "tel:110"));
     submit(&stage.liu, "value=\"no_answer\"", "result=no_answer");
@@ -245,7 +247,8 @@ static void add_part(struct buf *form, const char *name, const void *data, size_
     buf_puts(form, "\r\n");
 }
 
-/* In `photos`, p is a photo, x a broken one, and - a field that was left empty. */
+/* Marks the request as done with photos. Each character of `photos` is one upload field: p is a
+ * photo, x a broken one, and - a field that was left empty. */
 static void settle(struct stage *stage, struct browser *browser, const char *photos,
                    const char *entry)
 {
@@ -289,7 +292,8 @@ static void look_at_photo(struct browser *browser, const char *id)
     look(browser, path);
 }
 
-/* A sign-in that came this way would pass the door's limit on tries. */
+/* Only a request's form may be posted with photos. A sign-in posted that way would bypass the rate
+ * limit on attempts. */
 static void test_only_a_request_takes_photos(void)
 {
     static struct stage stage;
@@ -307,7 +311,8 @@ static void test_a_form_with_photos(void)
 {
     static struct stage stage;
     begin(&stage);
-    settle(&stage, &stage.liu, "p", ""); /* It is refused, because she has not taken it. */
+    /* This is refused, because the officer has not taken the request. */
+    settle(&stage, &stage.liu, "p", "");
     look(&stage.liu, "");
     submit(&stage.liu, "value=\"take\"", "");
     settle(&stage, &stage.liu, "pppp", "");
@@ -358,7 +363,8 @@ static void test_who_sees_a_photo_and_for_how_long(void)
     snprintf(page, sizeof page, "/matter/%s", stage.home.ticket);
     look(&stage.liu, page);
     CHECK(says(&stage.liu, photos[0].id));
-    stage.liu.is_writer_busy = true; /* A look that cannot be recorded is not allowed. */
+    /* Viewing a photo is refused if the access cannot be recorded. */
+    stage.liu.is_writer_busy = true;
     look_at_photo(&stage.liu, photos[0].id);
     CHECK_INT(stage.liu.status, 503);
     stage.liu.is_writer_busy = false;
@@ -374,7 +380,7 @@ static void test_who_sees_a_photo_and_for_how_long(void)
     CHECK_INT(
         world_int(stage.hub, "SELECT count(*) FROM report_access WHERE subject LIKE 'photo/%'"), 1);
 
-    /* The time runs only while the request is closed. */
+    /* The photos' retention period runs only while the request is closed. */
     post(&stage.liu, page, "move=redo&note=again");
     pass_days(&stage, 91);
     sign_in_again(&stage, 0);
@@ -391,7 +397,8 @@ static void test_who_sees_a_photo_and_for_how_long(void)
     end(&stage);
 }
 
-/* Tries the request's page, the photo's own page and the file. */
+/* Checks whether the browser is shown the photo on the request's page, on the photo's own page and
+ * as a file. */
 static void expect_photo(struct browser *browser, const struct request_photo *photo, bool is_shown)
 {
     char path[64];
@@ -423,12 +430,14 @@ static void test_a_confidential_request_gives_nothing_away(void)
     world_settle(&stage.home.world);
     look(&stage.liu, "");
     CHECK(strstr(strstr(stage.liu.html, "<main"), ticket) ==
-          nullptr); /* Her list would tell its grid. */
+          /* The confidential request is not listed, because being in the officer's list would
+           * reveal which area it comes from. */
+          nullptr);
     post(&stage.liu, arena_printf(&arena, "/matter/%s", ticket), "move=take");
     settle(&stage, &stage.liu, "p", "");
     CHECK_INT(request_photos_list(stage.hub, ticket, &arena, &photos), 1);
     expect_photo(&stage.liu, &photos[0], false);
-    /* It is shown only while this very request is the one that she has opened. */
+    /* The photo is shown only while its own request is the one that the officer has opened. */
     const char *const opened[] = {other, ticket, other};
     for (size_t i = 0; i < sizeof opened / sizeof opened[0]; i++) {
         post(&stage.liu, "/open", arena_printf(&arena, "ticket=%s", opened[i]));

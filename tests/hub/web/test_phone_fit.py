@@ -22,14 +22,14 @@ import crawl_station  # noqa: E402
 
 PHONE = (390, 800)
 CHECK = (TESTS / "support/harness/phone_fit.js").read_text("utf-8")
-# Files, and sheets that are laid out for paper.
+# Matches links that are not checked: file downloads, and sheets that are laid out for paper.
 NOT_PAGES = re.compile(r"lang=|export=|\.(xlsx|pdf|csv|png|svg|webp)\b|/counter/(preview|slip)/")
 PAGES_MAX = 900
 
 
 def name_sort(link, ids):
-    """Returns what the addresses of one sort of page have in common. For a sample, the pages of one
-    ledger or section are one sort, except those of requests."""
+    """Returns a key that is the same for the URLs of one sort of page. In a sample run, all pages
+    of one ledger or section get the same key, except those of requests."""
     steps = re.split(r"[/.]", re.sub(r"^/counter(/ledger)?|[?#].*", "", link))[1:]
     words = [step if re.fullmatch("[a-z_]+", step) and step not in ids else "*"
              for step in steps[1:]]

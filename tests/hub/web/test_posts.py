@@ -58,13 +58,14 @@ class PostsTest(PageTest):
 
     @staticmethod
     def tick(page, *ids):
-        """Ticks those rows, or else all that are shown, and presses 交给别人."""
+        """Ticks the rows with these ids, or else all that are shown, and presses 交给别人 (hand
+        over)."""
         ids = ids or re.findall(r'name="tick\.([^"]+)"', page.page)
         page.submit('id="ticks"', part="posts.give", **{"tick." + one: "1" for one in ids})
         return page
 
     def look(self, name, path, *ticks):
-        """Takes pictures of the manager's page in both languages, if they are asked for."""
+        """Takes screenshots of the manager's page in both languages, if YIZHAN_SHOTS is set."""
         folder = os.environ.get("YIZHAN_SHOTS")
         if not folder:
             return
@@ -95,7 +96,8 @@ class PostsTest(PageTest):
         said = self.hub.ctl("staff", "change", "--id", "zhou", "--grids", "g1")
         self.assertRegex(said, "(?s)Mr Zhou.*Care files: 1")
         self.assertEqual(self.stewards(), ["", "", ""])
-        # The officer against whom the contest now counts her sees her, before any hand-over.
+        # The resident is now in Zhou's grid and counts in his figures, so he sees her even before
+        # any hand-over.
         self.assertIn("王秀兰", self.today(self.zhou))
         self.assertIn("3 份档案等着分结对人", self.today(self.wang))
         self.look("today", "/counter")
@@ -113,13 +115,15 @@ class PostsTest(PageTest):
         page.submit('name="role"', name="刘姐", role="officer", works_at="riverside")
         self.assertRegex(page.text(), "(?s)已调到别的驿站.*王秀兰")
         Tab(chief, LEDGER + "posts?station=riverside")
-        for manager in (chief, self.wang):  # Wang has the officers' start page now.
+        # The manager Wang now has an area too, and so gets a community worker's start page.
+        for manager in (chief, self.wang):
             page = Tab(manager, "/counter")
             self.assertIn("2 份档案等着分结对人", page.text())
             link = re.search(r'<li class="posts">.*?href="([^"]*)"', page.page)[1]
             self.assertIn("马桂英", Tab(manager, link).text())
         self.look("phone", "/counter")
-        # Neither a colleague nor the other station's manager gets that list.
+        # Neither a colleague nor the other station's manager gets the list of Liu's files to hand
+        # over.
         other = self.log_in(Clerk(self.hub, "qian", "head", "riverside"))
         self.assertIn("没有要交接的事和档案", Tab(other, LEDGER + "posts/of/liu?station=demo").text())
         for path in ("posts", "posts/of/liu", "shift/liu", "shift/all.files"):
@@ -150,13 +154,15 @@ class PostsTest(PageTest):
         self.assertNotIn("岗位和交接：", self.today(self.wang))
 
     def test_the_calls_of_days_off_are_handed_over(self):
-        """The manager has no file of her own, but calls Liu's first resident at weekends."""
+        """The manager has no care file of her own, but makes the daily call to Liu's first resident
+        at weekends."""
         kinds = LEDGER + "care/kinds/" + self.people[0]
         Page(self.wang, kinds + "/daily-call").press("consent.self").press("caller.wang")
         zheng = self.log_in(self.hire("zheng", "小郑", "officer", "--grids", "g1"))
         page = Page(self.wang, LEDGER + "shift")
         self.assertIn("休息日由我打电话的 1 位", page.text())
-        self.assertNotIn('value="zhou"', page.page)  # He may not read that file.
+        # Zhou is not offered, because he may not read that care file.
+        self.assertNotIn('value="zhou"', page.page)
         self.assertIn("已把 1 项交给小郑", page.send("shift.save", to="zheng").text())
         self.assertRegex(Tab(self.liu, kinds).text(), r"小郑\s+休息日打电话")
         self.assertNotIn("休息日", Page(self.wang, LEDGER + "shift").text())
@@ -168,7 +174,8 @@ class PostsTest(PageTest):
         self.assertEqual(self.stewards(), ["liu", "liu", "zhou"])
 
     def add_warden(self, account, name, *elders):
-        """Returns her phone."""
+        """Sets up a building rep (warden) for these elders. Returns the client of the rep's phone,
+        and the id of the rep's roster card."""
         clerk = self.hire(account, name, "warden")
         Tab(self.wang, "/counter/admin/warden/" + account).submit(
             'name="place"', place="fangji/3", **{"elder." + one: "on" for one in elders})
@@ -192,7 +199,8 @@ class PostsTest(PageTest):
         self.tick(page).send("shift.save", to="he")
         self.assertRegex(self.today(he), "(?s)王秀兰.*马桂英|马桂英.*王秀兰")
 
-        # His account is not linked, and is not found by its name either: the officer is asked.
+        # The warden's account is not linked to the roster entry, and is not matched by name. The
+        # officer is asked which account to end.
         page = Page(self.liu, LEDGER + "roster/person/%s/end" % he_card).send("roster.save")
         self.assertIn("马桂英", self.today(he))
         page.send("roster.save", warden="he")

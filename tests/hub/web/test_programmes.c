@@ -1,6 +1,6 @@
-/* Ready-made programmes, added through the web pages to a hub that began without content.
- * The editor is slow, so it adds the first of each section, and the
- * wizard adds the rest. With the argument `all`, the editor adds and publishes each by itself. */
+/* Tests adding the ready-made programmes through the web pages to a hub that began without content.
+ * The editor is slow, so it adds only the first of each section, and the setup wizard adds the
+ * rest. With the argument `all`, the editor adds and publishes each by itself. */
 #include <stdlib.h>
 
 #include "base/buf.h"
@@ -55,7 +55,8 @@ static void enter(struct browser *browser, const char *at, const char *id, enum 
 #define USUAL                                                                                      \
     "f.take.reports=1&f.take.requests.road=1&f.take.requests.rider-voice=1&f.take.requests.steward-call=1&f.handling=any_hour"
 
-/* Returns the page of promises. */
+/* Sets up a station through the wizard with the programmes in `ticks`. Returns the wizard's page
+ * that lists what the station will promise residents. */
 static const char *start_station(const char *name, const char *ticks)
 {
     look(&head, "/setup/station");
@@ -94,7 +95,7 @@ static void open_programme(struct browser *browser, const char *key, const char 
     CHECK_INT(browser->status, 200);
 }
 
-/* Returns an answer to each required question, as fields. */
+/* Returns form fields that answer each required setup question of the programme `key`. */
 static const char *answer(const char *key)
 {
     static const char *const answers[][2] = {{"days", "tue"},       {"hours", "9:00-12:00"},
@@ -164,7 +165,8 @@ static void tap(const json_t *content, json_t *reached, const json_t *tile)
             reach_all(content, reached, lists[i][1], lists[i][2], json_word(tile, "ref"));
         }
     }
-    /* The whole catalogue lists the request forms too, and the pages that have a category. */
+    /* A tile that opens the list of all services also leads to the request forms, and to the pages
+     * that have a category. */
     if (str_equal(json_word(tile, "target"), "services") && json_word(tile, "ref")[0] == '\0') {
         reach_all(content, reached, "request", "", "");
         json_auto_t *pages = copy_list(content, "page");
@@ -272,14 +274,16 @@ static void test_each_is_reachable_alone(void)
     }
 }
 
-/* The programmes in the draft, and the pages that showed them. */
+/* The programmes that were added to the draft since the last publication, and the HTML of the pages
+ * that offered them. */
 struct batch {
     const char *last;
     size_t n;
     struct buf pages;
 };
 
-/* It is taken back, so the next one meets an empty station and the ids that were used before. */
+/* Publishes and checks the batch of programmes, and then undoes the publication. The next batch
+ * thus meets an empty station, and ids that were used before. */
 static void publish_batch(struct batch *batch, const json_t *bare)
 {
     const char *name;
@@ -325,7 +329,8 @@ static void test_the_editor(bool is_all)
         }
         sections = FORMAT("%s %s", sections, section);
         open_programme(&head, key, answer(key));
-        /* The draft may be full, or another programme may have brought this one. */
+        /* Publish first if the batch is full, or if this programme cannot be added because an
+         * earlier one in the batch has brought it along. */
         if (batch.n == (is_all ? 1 : BATCH) || (batch.n > 0 && strstr(head.html, ADD) == nullptr)) {
             publish_batch(&batch, bare);
             open_programme(&head, key, answer(key));
@@ -342,7 +347,8 @@ static void test_the_editor(bool is_all)
     CHECK(json_equal(content, bare));
 }
 
-/* One home screen has no room for all of them. */
+/* The programmes are split between two stations, because one home screen has no room for all of
+ * them. */
 static void test_the_wizard(void)
 {
     const char *ticks[2] = {"", ""};
@@ -394,7 +400,9 @@ static void test_repeats_and_rights(void)
     open_programme(&head, "pages.wishes", "");
     tab = head;
     tab.html = strdup(head.html);
-    add("pages.works"); /* It brings the page that links to both. */
+    /* This also adds the page that links to both works and wishes, so the other tab's preview is
+     * outdated. */
+    add("pages.works");
     press(&tab, ADD, "");
     CHECK(says(&tab, "内容刚才有变化") && says(&tab, "会多出这些"));
     for (int click = 0; click < 2; click++) {
@@ -461,7 +469,8 @@ static void test_a_change_from_an_old_page(void)
     close_browser(&tab);
 }
 
-/* A retired object's records keep its id, so the new object gets another one. */
+/* A programme is retired and added again. The old object's records keep its id, so the new object
+ * must get another one. */
 static void test_retired_programme(void)
 {
     const char *id = FORMAT("%s-meeting", station);

@@ -50,7 +50,8 @@ class Proxy(PageTest):
         self.assertEqual(stranger.ask("/v1/sync")[0], 405)
         self.assertEqual(stranger.ask("/api/v1/stations")[0], 401)
         self.assertIn('id="badge"', stranger.ask("/")[1])
-        # A stranger uses up the address's tries, whatever address he claims to have.
+        # A stranger uses up the sign-in attempts of his real IP address, whatever he claims in
+        # X-Forwarded-For.
         with concurrent.futures.ThreadPoolExecutor(12) as pool:
             statuses = list(pool.map(
                 lambda n: stranger.ask("/counter/in", {"badge": "x", "pin": "1"},
@@ -62,7 +63,8 @@ class Proxy(PageTest):
         cookies = [cookie for handler in clerks[0].opener.handlers
                    for cookie in getattr(handler, "cookiejar", ())]
         self.assertEqual({cookie.secure for cookie in cookies}, {True})
-        # nginx lets a large table through to the hub, which finds no token in it.
+        # nginx lets a large upload through to the hub, which refuses it only because the form's
+        # token is missing.
         self.assertEqual(clerks[0].ask("/counter/import", {"table": "x" * 16_000_000})[0], 403)
         # The logins outlast a crash.
         wait_until(lambda: len(self.hub.rows("SELECT id FROM login")) == 8, "the stored logins")

@@ -1,4 +1,5 @@
-/* Open pages wait at the hub, and hear only of what concerns their station. */
+/* Tests the long poll by which open staff pages wait for changes: they are told only of what
+ * concerns their station. */
 #include <stdatomic.h>
 #include <stdio.h>
 #include <time.h>
@@ -63,7 +64,8 @@ static void test_news(struct counter_world *home, struct pulses *pulses, struct 
     world_settle(&home->world);
     CHECK(hears(&near_page, "news "));
 
-    /* What staff do on the web page is an op of the hub, and yet it has a station. */
+    /* A staff action on the web page is an op of the hub rather than of a kiosk, but only the pages
+     * of the ticket's station must be told of it. */
     wait_at(pulses, li, &near_page);
     move(li, "take", "");
     CHECK_STR(world_state(home->world.hub.store, home->ticket), "taken");
@@ -78,7 +80,7 @@ static void test_news(struct counter_world *home, struct pulses *pulses, struct 
     CHECK(hears(&far_page, same));
 }
 
-/* No op is made when the taker's time runs out. */
+/* No op is made when the member who took an alarm is late, but open pages must still hear of it. */
 static void test_a_late_taker(struct counter_world *home, struct pulses *pulses, struct browser *li)
 {
     static struct waiter page;
@@ -96,7 +98,8 @@ static void test_a_late_taker(struct counter_world *home, struct pulses *pulses,
     wait_at(pulses, li, &page);
     CHECK_INT(store_submit(hub, OP_ALARM_TAKE, body, nullptr, &context, nullptr, &verdict), OK);
     CHECK(hears(&page, "news "));
-    /* First the alarm is due, and then her least time for the way ends. */
+    /* Two deadlines pass in turn, and each must wake the page: the alarm's own, and then the end of
+     * the minimum time that the member is allowed for getting there. */
     for (int i = 0; i < 2; i++) {
         look(li, "");
         CHECK(says(li, "在路上"));

@@ -1,4 +1,5 @@
-"""What a real hub stores without being asked: repaired contact keys, and who saw a preview."""
+"""Tests what a real hub stores without being asked: repaired contact keys (hashes of phone
+numbers), and who saw a preview."""
 
 import pathlib
 import shutil
@@ -24,7 +25,9 @@ class Records(PageTest):
     def test_contact_keys_are_repaired_after_an_upgrade(self) -> None:
         head = self.sign_in()
         pathlib.Path(self.stage.folder, "visitor").mkdir()
-        self.file(self.hub.enrol(), 0, "-")  # A noted request takes its number from a kiosk.
+        # A kiosk is enrolled first, because a request that staff enter takes its ticket number from
+        # a kiosk.
+        self.file(self.hub.enrol(), 0, "-")
         for phone in ("13800138000", "13900139000"):
             head.fill(head.get("/counter/jot"), "what", what="路灯", phone=phone)
         right = self.hub.rows(KEYS)

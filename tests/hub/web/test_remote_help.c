@@ -28,7 +28,7 @@ struct stage {
     struct remote_agent *agent;
     enum remote_use use;
     int runs[REMOTE_KIND_COUNT];
-    struct buf result; /* what the next log or screenshot is */
+    struct buf result; /* The content of the next log or screenshot that the kiosk uploads. */
 };
 
 static void wake([[maybe_unused]] void *ctx)
@@ -97,7 +97,8 @@ static struct stage *begin(void)
 static void end(struct stage *stage)
 {
     close_browser(&stage->head);
-    stop(&stage->home); /* It also rebuilds. */
+    /* Stopping also checks that rebuilding the tables from the op log gives the same rows. */
+    stop(&stage->home);
     remote_agent_close(stage->agent);
     buf_fini(&stage->result);
     free(stage);
@@ -191,7 +192,9 @@ static void test_a_kiosk_in_use_is_not_disturbed(void)
     stage->use = REMOTE_USE_NONE;
     work(stage);
     CHECK(stage->runs[REMOTE_RESTART] == 1 && stage->runs[REMOTE_PRINT] == 0);
-    CHECK_STR(state_of(stage, REMOTE_RESTART), "waits_alarm"); /* until it is back */
+    /* The command's state on the staff page changes only when the kiosk is back from the
+     * restart. */
+    CHECK_STR(state_of(stage, REMOTE_RESTART), "waits_alarm");
     restart_kiosk(stage);
     work(stage);
     CHECK_STR(state_of(stage, REMOTE_RESTART), "done");
@@ -202,7 +205,8 @@ static void test_a_kiosk_in_use_is_not_disturbed(void)
     look(&stage->head, "/admin/log?who=wang");
     CHECK(says(&stage->head, "Remote help: Test page") && says(&stage->head, "Not printed") &&
           says(&stage->head, "Declined, because staff are signed in"));
-    CHECK(!link_exchange(stage->kiosk, &stage->world->hub, false)); /* The hub holds its poll. */
+    /* The hub keeps the kiosk's long poll open, and does not answer yet. */
+    CHECK(!link_exchange(stage->kiosk, &stage->world->hub, false));
     CHECK(!remote_agent_has_work(stage->agent));
     end(stage);
 }
@@ -216,11 +220,12 @@ static void test_a_command_is_carried_out_once(void)
     CHECK(strstr(stage->head.location, "done=asked_before") != nullptr);
     give(stage, REMOTE_RESTART);
     world_copy(stage->world, "hub");
-    CHECK(link_exchange(stage->kiosk, &stage->world->hub, true)); /* The command is lost. */
+    /* The hub's response, which carries the command, is lost. */
+    CHECK(link_exchange(stage->kiosk, &stage->world->hub, true));
     CHECK(!remote_agent_has_work(stage->agent));
     work(stage);
     restart_kiosk(stage);
-    for (int i = 0; i < 6; i++) { /* Every other answer is lost. */
+    for (int i = 0; i < 6; i++) { /* Every second sync response is lost. */
         (void)link_exchange(stage->kiosk, &stage->world->hub, i % 2 == 1);
         (void)remote_agent_run(stage->agent, REMOTE_USE_NONE);
     }
@@ -239,7 +244,7 @@ static void test_a_command_is_carried_out_once(void)
 
     give(stage, REMOTE_PRINT);
     work(stage);
-    restart_kiosk(stage); /* The power fails while it prints. */
+    restart_kiosk(stage); /* The kiosk loses power while it prints. */
     work(stage);
     CHECK_STR(state_of(stage, REMOTE_PRINT), "interrupted");
     CHECK_INT(stage->runs[REMOTE_PRINT], 1);
@@ -255,20 +260,24 @@ static void test_commands_expire(void)
     stage->use = REMOTE_USE_STAFF;
     give(stage, REMOTE_PRINT);
     work(stage);
-    let_pass(stage, REMOTE_LIFE_S); /* The kiosk hears nothing of it. */
+    /* The command expires while staff are using the kiosk, before it could run. */
+    let_pass(stage, REMOTE_LIFE_S);
     (void)remote_agent_run(stage->agent, REMOTE_USE_NONE);
     CHECK_STR(state_of(stage, REMOTE_PRINT), "expired_in_use");
     CHECK_INT(count_runs(stage), 0);
 
     give(stage, REMOTE_PAUSE);
     work(stage);
-    (void)remote_agent_run(stage->agent, REMOTE_USE_NONE); /* It has lost its network by now. */
+    /* The kiosk has lost its network by now. */
+    (void)remote_agent_run(stage->agent, REMOTE_USE_NONE);
     let_pass(stage, REMOTE_LIFE_S);
     restart_kiosk(stage);
     work(stage);
     CHECK_STR(state_of(stage, REMOTE_PAUSE), "done");
 
-    give(stage, REMOTE_RESTART); /* by a clock that is then found to be a day ahead */
+    /* The command is issued while the hub's clock is a day ahead, and the clock is then
+     * corrected. */
+    give(stage, REMOTE_RESTART);
     stage->world->clock.wall -= DAY_S;
     talk(stage);
     CHECK(!remote_agent_has_work(stage->agent));

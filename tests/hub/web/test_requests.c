@@ -44,7 +44,8 @@ struct stage {
     struct browser greeter, head;
     struct arena arena;
     uint32_t filed;
-    const char *words; /* of the next request, or NULL */
+    /* The resident's typed text for the next request that the test files, or NULL. */
+    const char *words;
 };
 
 static void begin(struct stage *s)
@@ -70,7 +71,8 @@ static void end(struct stage *s)
     stop(&s->home);
 }
 
-/* A resident reports a leak in their own words, and leaves a phone number for 30 days. */
+/* Files a resident's request with a typed text and a phone number that is kept for 30 days. Returns
+ * its ticket number. */
 static const char *file(struct stage *s, const char *kind, const char *urgency, const char *grid)
 {
     SCOPED_BUF personal = {};
@@ -102,7 +104,7 @@ static void open_request(struct stage *s, struct browser *browser, const char *t
     look(browser, arena_printf(&s->arena, "/matter/%s", ticket));
 }
 
-/* Sends a form of the request's pages, and shows the page that follows. */
+/* Posts these fields to the request's staff page, and follows the redirect. */
 static void send(struct stage *s, struct browser *browser, const char *ticket, const char *fields)
 {
     post(browser, arena_printf(&s->arena, "/matter/%s", ticket), fields);
@@ -122,7 +124,8 @@ static bool lacks(const struct browser *browser, const char *text)
     return strstr(browser->html, text) == nullptr;
 }
 
-/* The rows of a list, as the order in which they were filed: "0" is the stage's own request. */
+/* Returns the list's rows as digits, each the position in which that request was filed. "0" is the
+ * fixture's own request. */
 static const char *list(struct stage *s, struct browser *browser, const char *query)
 {
     static const char link[] = "class=\"open\" href=\"/counter/matter/";
@@ -153,7 +156,7 @@ static void test_order_tabs_and_filters(struct stage *s)
     const char *usual = file(s, "repair", "usual", "g1"), *today = file(s, "repair", "today", "g2");
     send(s, &s->head, s->home.ticket, "move=refuse&why=1");
     send(s, &s->greeter, usual, "move=take");
-    /* Being late does not make a request urgent, and an urgent one comes first all the same. */
+    /* Being overdue does not make a request urgent, and an urgent one is listed before it. */
     s->home.world.clock.wall += 9 * (instant)HOUR_S;
     file(s, "repair", "now", "g1");
     CHECK_STR(list(s, &s->greeter, ""), "321");
@@ -163,7 +166,7 @@ static void test_order_tabs_and_filters(struct stage *s)
     CHECK_STR(list(s, &s->greeter, "?view=waiting"), "32");
     CHECK_STR(list(s, &s->greeter, "?view=mine"), "1");
     CHECK_STR(list(s, &s->greeter, "?grid=g1"), "31");
-    CHECK_STR(list(s, &s->greeter, ""), "321"); /* No filter stays behind. */
+    CHECK_STR(list(s, &s->greeter, ""), "321"); /* The earlier filter is not remembered. */
     send(s, &s->head, today, "move=take");
     send(s, &s->head, today, "move=done&why=1");
     CHECK_STR(list(s, &s->greeter, "?view=settled"), "20");
@@ -235,7 +238,7 @@ static void check_promise(struct stage *s, const char *ticket, const char *words
     }
 }
 
-/* Returns the drawing of the QR code. */
+/* Opens the ticket's printable slip, and returns the SVG path of its QR code. */
 static const char *print_slip(struct stage *s, const char *ticket, bool is_english)
 {
     s->head.is_english = is_english;
@@ -269,7 +272,8 @@ static void test_a_promise_outlasts_its_content(struct stage *s)
         check_promise(s, early, "This afternoon", "尽快", 8);
         check_promise(s, offline, "This afternoon", "尽快", 8);
         check_promise(s, later, "At your leisure", "一般", 72);
-        /* The second round has a release's data, which kept no former urgencies. */
+        /* Prepare the loop's second pass with the data of an earlier release, which did not store
+         * former urgencies. */
         db_script(
             store_db(s->hub),
             "DELETE FROM former_urgency; INSERT INTO due(kind, key, at) VALUES('promises', '', 1)");
@@ -401,9 +405,12 @@ static void test_own_words_need_the_right_and_are_recorded(struct stage *s)
     list(s, &s->head, "");
     CHECK(says(&s->head, "my kitchen"));
     CHECK_INT(count_readings(s, "wang", "requests"), 1);
-    CHECK_INT(count_readings(s, "wang", page), 1); /* Taking it has shown him the phone. */
+    /* Taking the request showed the manager the phone number, which is one entry in the access
+     * log. */
+    CHECK_INT(count_readings(s, "wang", page), 1);
 
-    /* Whoever may take a waiting request reads its words, but needs a reason for its phone. */
+    /* A member who may take a waiting request can read its words, but must give a reason to see its
+     * phone number. */
     ticket = file(s, "repair", "usual", "g1");
     page = arena_printf(&s->arena, "matter/%s", ticket);
     list(s, &s->greeter, "");
@@ -471,7 +478,8 @@ static int64_t count_steps(struct stage *s)
     return world_int(s->hub, "SELECT sum(nstep) FROM sqlite_stmt WHERE busy = 0");
 }
 
-/* Copies the stage's request as settled ones, one an hour into the past. */
+/* Inserts settled copies of the fixture's request, numbered from `first` to `last`, each filed an
+ * hour before the previous one. */
 static void pile_up(struct stage *s, int64_t first, int64_t last)
 {
     db_run(store_db(s->hub),
@@ -558,7 +566,8 @@ static void remind_loudly(struct ledger_call *call)
                                            .go = "loud"});
 }
 
-/* The alerts would not ask any other, so its reminder would be lost. */
+/* Only one group of staff pages, RINGING_LEDGER, may have reminders that make the page ring. The
+ * alerts ask no other group, so such a reminder elsewhere would be lost. */
 static void test_only_one_ledger_may_ring(struct stage *s)
 {
     struct ledger ledger = {.word = RINGING_LEDGER, .remind = remind_loudly};
@@ -677,7 +686,7 @@ static void test_a_bad_rating_asks_for_a_call_back(struct stage *s)
         send(s, &s->head, tickets[i], "move=done&why=1");
         resident_does(s, OP_RATE, tickets[i], i == 1 ? ",\"rating\":3" : ",\"rating\":1");
     }
-    /* The stage's own request has nobody to call. */
+    /* The fixture's own request is not among those to call back, because it has no phone number. */
     CHECK_STR(list(s, &s->head, "?view=call"), "1");
     CHECK(says(&s->head, "很差，要回访"));
     CHECK_STR(list(s, &s->greeter, "?view=call"), "");

@@ -8,7 +8,7 @@ import zipfile
 
 from pages import Clerk, Form, PageTest
 
-import ending  # pages knows where these are
+import ending  # Importing `pages` has put these modules on the search path.
 from stage import PATIENCE_S
 
 MARKUP = "<img src=x onerror='window.bad=1'><script>window.bad=1</script>\"&amp;"
@@ -60,7 +60,8 @@ class RequestsTest(PageTest):
         self.browser.follow(selector)
 
     def check(self, name):
-        """axe-core finds nothing, markup stays text, and nothing scrolls sideways."""
+        """Checks that axe-core finds no fault, that typed markup is shown as text, and that nothing
+        scrolls sideways."""
         browser, size = self.browser, self.size
         folder = os.environ.get("YIZHAN_SHOTS")
         if folder:
@@ -79,11 +80,15 @@ class RequestsTest(PageTest):
         self.open("/requests")
         self.check("list")
         browser.follow("#results a[href$='%s']" % ticket)
-        self.assertEqual(browser.text().count(MARKUP), 2)  # the open question, and its answer
+        # The injected markup must appear as text twice: in the question that is not personal, and
+        # in its answer.
+        self.assertEqual(browser.text().count(MARKUP), 2)
         before = browser.clicks
         self.press(".actions .primary")
         self.assertEqual((self.state(ticket), browser.clicks - before), ("taken", 1))
-        self.assertEqual(browser.text().count(MARKUP), 6)  # also the personal ones, name and phone
+        # Now the markup also appears in the personal question and answer, the name and the phone
+        # number.
+        self.assertEqual(browser.text().count(MARKUP), 6)
         self.check("taken")
         before = browser.clicks
         self.press(".actions .primary")

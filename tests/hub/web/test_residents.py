@@ -16,13 +16,15 @@ REGISTER = """姓名,现住址,手机号码,性别,出生日期,困难类别,紧
 
 
 def counts(page):
-    """Of all records, requests, bookings, loans and visits."""
+    """Returns the counts on the history's tabs: all records, requests, bookings, loans and
+    visits."""
     tabs = re.search(r'id="history">.*?</nav>', text(page))[0]
     return [int(n) for n in re.findall(r'<span class="tag">(\d+)</span>', tabs)]
 
 
 def open_files(client, *ids, **values):
-    """Through the register's table, with the weekly visit."""
+    """Opens care files with a weekly visit for these residents, by ticking them in the register's
+    table."""
     page = tick(client, client.get("/counter/ledger/people"), "files", *ids)
     return fill(client, page, "people.open_files",
                 {"f.kinds.weekly-visit": "1", **{"f." + name: one for name, one in values.items()}})
@@ -103,7 +105,9 @@ class Residents(Station):
         self.assertEqual(counts(self.officer.get("/counter/resident/" + self.him)), [0] * 5)
 
     def an_appointment_is_not_told_apart(self):
-        """An officer who may not open it could otherwise see that it is not confidential."""
+        """An appointment has the same title as the confidential requests, so a community worker who
+        may not open it must not see it counted. The count would reveal that it is not
+        confidential."""
         page = self.manager.get("/counter/new/request/appointment")
         half_day = [name for name in page.forms[-1].fields if name.startswith("f.a.when.h.")][-1]
         send(self.manager, page, {"f.a.about": "form", half_day: "1", **CALLER})

@@ -1,4 +1,5 @@
-"""The example content's routes, from a clerk's form to the request's page, without a browser."""
+"""Tests the example content's rules for routing requests, from a clerk's form to the request's
+page, without a browser."""
 
 import os
 import re

@@ -18,7 +18,8 @@ def words(page):
 
 
 def submit(client, page, action, wanted, **values):
-    """Sends the form that has these hidden fields, with all that it hides and these values."""
+    """Submits the form that has the hidden fields `wanted`, with all its hidden fields and these
+    values."""
     for markup in re.findall(r'<form method="post".*?</form>', text(page), re.DOTALL):
         hidden = {name: html.unescape(value) for name, value in
                   re.findall(r'type="hidden" name="([^"]+)" value="([^"]*)"', markup)}
@@ -143,7 +144,7 @@ class Sessions(Station):
         self.assertIn("都通知到了", browser.text())
         self.assertTrue(self.hub.rows("SELECT 1 FROM report_access WHERE staff = 'wang'"
                                       " AND subject = ?", "participants/" + self.session))
-        # A colleague's page still has the old time.
+        # A colleague's page still has the session's old time, so a change from it is refused.
         self.assertIn("别人刚改了", words(self.change("move", self.old_page, day=self.after(2))))
 
     def find_room_hours(self):

@@ -71,7 +71,7 @@ static void fill_tables(struct browser *browser, const char *name)
     answer(browser, WIZARD_HOURS, "/setup/programmes");
 }
 
-/* Another tab of the same browser, which shows the same page. */
+/* Returns a copy of the browser that stands for another tab with the same page. */
 static struct browser copy_tab(const struct browser *browser)
 {
     struct browser tab = *browser;
@@ -84,7 +84,8 @@ static size_t count_stations(const struct bench *bench)
     return revision_in_force(bench->store) != 0 ? store_catalogue(bench->store)->stations_len : 0;
 }
 
-/* The step comes back with a problem beside this field, and only there. */
+/* Sends the fields, and checks that the wizard's step comes back with a problem beside this field
+ * only. */
 static void refuse(struct browser *browser, const char *fields, const char *field)
 {
     char mark[128], page[sizeof browser->address];
@@ -129,7 +130,7 @@ static void test_bad_input_loses_nothing(struct bench *bench)
     enter(bench, head, bench->home.badge);
     look(head, "/setup/programmes");
     CHECK(says(head, "value=\"Loft\"") && says(head, "1 will start"));
-    /* The choir has no day and no place, so it stays off. */
+    /* The choir is ticked but has no day and no place, so it is not added. */
     answer(head, "move=next&f.take.no.such=1&f.take.series.choir=1&" CLASS("9:00-10:00"), DONE);
     CHECK(says(head, "&lt;b&gt;&quot; is ready"));
     CHECK(says(head, "Enrol a kiosk") && says(head, "Connect your group chat"));
@@ -137,8 +138,8 @@ static void test_bad_input_loses_nothing(struct bench *bench)
     struct revision_load load;
     CHECK(revision_read_load(bench->store, 0, &arena, &load) && load.is_setup);
     CHECK_INT(store_catalogue(bench->store)->series_len, 1);
-    /* No report was ticked, so the tiles are for events, services, errands, feedback and tickets.
-     */
+    /* No request form was ticked in the wizard, so the five tiles are for events, services,
+     * errands, feedback and tickets. */
     CHECK_INT(store_catalogue(bench->store)->menus[0].items_len, 5);
     end(bench);
 }
@@ -164,7 +165,7 @@ static void test_the_last_step_follows_the_earlier_ones(struct bench *bench)
     CHECK(says(head, "within 1 working hour") &&
           strstr(head->html, "within 30 minutes") == nullptr);
 
-    /* The addresses of the former steps lead to the first one. */
+    /* The URLs of wizard steps that no longer exist lead to the first step. */
     look(head, "/setup/grids");
     settle(head);
     answer(head, "f.name=First&f.kind=rest-stop&" WIZARD_STATION, "/setup/hours");

@@ -9,7 +9,7 @@ import unittest
 
 from pages import PageTest
 
-import stage  # pages has put its folder on the path
+import stage  # Importing `pages` has put this module's folder on the search path.
 from escpos import read_codes
 
 import stations
@@ -41,7 +41,8 @@ class WizardTest(PageTest):
         self.check_with_axe(self.browser, name)
 
     def answer(self, name, value):
-        """A field takes a click before it is typed into, and a list takes two."""
+        """Sets one field of the wizard, and counts the clicks: one for a text field, and two for a
+        drop-down list."""
         browser, selector = self.browser, "[name='f.%s']" % name
         field = "document.querySelector(%s)" % json.dumps(selector)
         if browser.value("!!%s.closest('details:not([open])')" % field):
@@ -60,7 +61,8 @@ class WizardTest(PageTest):
             browser.type(value)
 
     def start_station(self, answers, promise, tile, is_english=False):
-        """The last step must come to show the promise and the tile without being sent."""
+        """Goes through the setup wizard. Its last step must show the time limit `promise` and the
+        home screen tile `tile` before its form is submitted."""
         self.answers, own = answers, stations.start_empty_hub(self.stage)
         self.hub = own.hub
         browser = self.browser = self.open_browser()
@@ -104,7 +106,8 @@ class WizardTest(PageTest):
         return kiosk
 
     def get_slip(self, kiosk, report, *taps):
-        """Returns the last screen, once the printed slip has the ticket that the hub has stored."""
+        """Taps these controls, and returns the text of the last screen once the printed slip has
+        the ticket number that the hub has stored."""
         for what in taps:
             kiosk.tap(what)
         row, = self.hub.wait_report(report)
@@ -158,4 +161,5 @@ class Point(WizardTest):
 
 
 if __name__ == "__main__":
-    unittest.main(defaultTest="RestStop")  # The test counter_setup_kinds names the other two.
+    # The test counter_setup_kinds runs the other two kinds of station.
+    unittest.main(defaultTest="RestStop")

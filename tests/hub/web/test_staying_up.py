@@ -1,4 +1,5 @@
-"""The hub stays up when the address of the staff page is wrong."""
+"""Tests that the hub stays up when it cannot listen on the address configured for the staff web
+page."""
 
 import pathlib
 import socket
@@ -29,7 +30,8 @@ class StayingUp(PageTest):
         self.assertEqual(Form(self.page, str(authority)).ask("/counter")[0], 200)
 
     def test_staff_at_a_kiosk(self) -> None:
-        """They are warned, and get their pages, which one of the hub's readers makes."""
+        """While the staff web page is off, staff at a kiosk are warned of that, and still get their
+        pages, which one of the hub's reader threads makes."""
         demo = str(pathlib.Path(ROOT, "kiosk-config"))
         self.hub = self.stage.start_hub(counter="0.0.0.0:8444", content=demo)
         head = Clerk(self.hub, "wang", "head")

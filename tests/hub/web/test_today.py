@@ -1,4 +1,5 @@
-"""The start page shows what needs a person, and pages keep themselves up to date."""
+"""Tests that the staff's start page shows what needs attention, and that open pages keep themselves
+up to date."""
 
 import os
 
@@ -47,7 +48,7 @@ class TodayTest(PageTest):
         browser.go("")
 
     def news_arrives(self, browser):
-        # With its timers put off, only news from the hub can refresh the page.
+        # With the page's clock frozen, only news from the hub can refresh the page.
         browser.run("Date.now = (now => () => now)(Date.now()); "
                     "document.querySelector('#pressing header > a').focus()")
         self.file("-", 9, "灯不亮")

@@ -1,5 +1,5 @@
-/* A confidential request and its ordinary twin go through the same life at two hubs. Whoever may
- * not read the confidential one must get the same bytes from both. */
+/* A confidential request and an ordinary one with the same title are handled alike at two hubs. A
+ * staff member who may not read the confidential one must get the same bytes from both. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -45,7 +45,8 @@ static void sign_both_in(struct hub *hub)
     look(&hub->head, "");
 }
 
-/* Only the confidential kind asks for a place, and so has a grid. */
+/* Files a request of this kind. Only the confidential kind asks for a place, and so belongs to an
+ * area (grid). */
 static void file(struct hub *hub, const char *kind, struct arena *arena)
 {
     struct world *world = &hub->home.world;
@@ -111,7 +112,8 @@ static bool is_same(const char *what, const char *a, size_t a_len, const char *b
     return true;
 }
 
-/* `form` NULL: the page is only looked at. */
+/* Returns whether both hubs give the same page. If `form` is NULL, the page is fetched and nothing
+ * is posted. */
 static bool is_same_page(struct pair *pair, const char *path, const char *form)
 {
     struct browser *a = &pair->hubs[0].reader, *b = &pair->hubs[1].reader;
@@ -129,7 +131,8 @@ static bool is_same_page(struct pair *pair, const char *path, const char *form)
     return a->status == b->status && is_same(path, a->html, a->body_len, b->html, b->body_len);
 }
 
-/* What a kiosk's staff screens are made from. */
+/* Returns whether both hubs give the same response to the query `what` from a kiosk's staff
+ * screens. */
 static bool is_same_answer(struct pair *pair, const char *what)
 {
     struct buf answers[2] = {{0}, {0}};

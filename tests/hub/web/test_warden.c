@@ -1,4 +1,5 @@
-/* Building heads and volunteers: their accounts, their pages, and everything that is not theirs. */
+/* Tests wardens (building heads and volunteers): their accounts, their pages, and that they are
+ * refused everything else. */
 #include <stdio.h>
 #include <string.h>
 
@@ -41,7 +42,8 @@ static const char content[] = WITHOUT_JOT
     ",[\"request\",\"jot\",{\"id\":\"jot\",\"name\":\"JOT\",\"for_staff\":true," URGENCY
     ",\"fields\":[{\"id\":\"what\",\"kind\":\"text\",\"max\":40,\"required\":true,\"label\":\"Q\"}]}]";
 
-/* Wang is the manager, and Liu the steward of both elders. Zhou looks after the first one. */
+/* Wang is the manager, and Liu the worker responsible for both elders. Zhou, the building rep,
+ * looks after only the elder `mine`. */
 struct stage {
     struct counter_world home;
     struct store *hub;
@@ -89,7 +91,8 @@ static void add_elder(struct stage *stage, const char *name, char out[PERSON_ID_
     care(stage, OP_CARE_BEGIN, out, json_pack("{ss}", "care", "week"));
 }
 
-/* From the page that shows the code and the PIN. */
+/* Links the building rep's phone, with the link and the PIN that the manager's current page
+ * shows. */
 static void link_phone(struct stage *stage, struct browser *phone)
 {
     read_after(stage->wang.html, "id=\"badge-pin\" class=\"number\">", stage->pin,
@@ -134,7 +137,8 @@ static void begin(struct stage *stage)
     look(&stage->zhou, "");
 }
 
-/* Stopping the world also compares the tables with a rebuild. */
+/* Ends the test. stop() also checks that rebuilding the tables from the op log gives the same
+ * rows. */
 static void end(struct stage *stage)
 {
     close_browser(&stage->wang);
@@ -143,7 +147,8 @@ static void end(struct stage *stage)
     arena_fini(&stage->arena);
 }
 
-/* A statement is found again by the address of its text, so each needs a text of its own. */
+/* Counts the rows of `from`, a table with an optional WHERE clause. The SQL is copied each time,
+ * because prepared statements are cached by the address of their text. */
 static int64_t count(struct stage *stage, const char *from)
 {
     return world_int(stage->hub, TEXT(stage, "SELECT count(*) FROM %s", from));
@@ -170,7 +175,7 @@ static void file_at(struct stage *stage, const char *kind, int building)
     world_settle(&stage->home.world);
 }
 
-/* ---- her pages ---- */
+/* ---- the warden's pages ---- */
 
 static void test_she_sees_her_elders_and_public_requests(void)
 {
@@ -254,7 +259,8 @@ static const char *read_announcement(struct stage *stage)
                : "";
 }
 
-/* Staff may enter yesterday's visit, whose hour nobody has given. */
+/* Tests the time that the building rep's page shows for an unanswered door. Staff may record
+ * yesterday's visit, whose hour is then unknown. */
 static void test_a_door_has_its_time(void)
 {
     static struct stage stage;
@@ -412,7 +418,7 @@ static void test_everything_else_is_refused(void)
         }
     }
     CHECK(n > 60);
-    /* A slip that she scans opens the resident's own page, as on any other phone. */
+    /* A slip that the warden scans opens the resident's own page, as on any other phone. */
     look(&stage.zhou, TEXT(&stage, "/scan/%s.TOKEN", stage.home.ticket));
     CHECK_INT(stage.zhou.status, 303);
     CHECK(strncmp(stage.zhou.location, "/T/", 3) == 0);
@@ -424,7 +430,7 @@ static void test_everything_else_is_refused(void)
         }
     }
     check_questions(&stage);
-    /* The log of refused attempts is all that has grown. */
+    /* The only new ops are the records of the refused attempts. */
     int64_t logged = count(&stage, "op WHERE kind = 'read' AND code = 'refused'");
     CHECK(logged > 0);
     CHECK_INT(count(&stage, "op"), ops + logged);

@@ -41,7 +41,8 @@ class WardenTest(PageTest):
             browser.screenshot(os.path.join(os.environ["YIZHAN_SHOTS"], "warden-%s.png" % name))
 
     def add_warden(self, browser):
-        """Returns the address in the code, and the PIN."""
+        """Creates a building rep's account as the manager. Returns the URL in the QR code that
+        links her phone, and her PIN."""
         self.sign_in(browser, Clerk(self.hub, "zhang", "head"))
         browser.open(self.page + "/counter/admin/add")
         browser.wait_for("[name=role]")

@@ -3,7 +3,7 @@
 #define HUB_WEB_WIZARD_H
 
 #define WIZARD_FORM "/counter/setup/"
-/* It lacks only f.name. */
+/* All fields of the wizard's first step except f.name. */
 #define WIZARD_STATION "f.kind=centre&f.area=East&f.address=1+Main+Road&f.phone=010-61234567"
 #define WIZARD_DAY(day) "f." day ".open=8:00-18:00&f." day ".staffed=8:30-17:30&"
 #define WIZARD_WEEK                                                                                \

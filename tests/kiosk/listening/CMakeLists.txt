@@ -1,7 +1,7 @@
 yizhan_test(test_listen SOURCES test_listen.c LINKS screens_world)
 yizhan_test(test_loudness SOURCES test_loudness.c LINKS kiosk m)
 
-# The real programs, with a file as the microphone.
+# These tests run the real programs, with a file as the microphone.
 function(add_listening_test name file)
   add_test(NAME ${name} COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/${file} ${ARGN})
   set_tests_properties(${name} PROPERTIES ENVIRONMENT "YIZHAN_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")

@@ -1,4 +1,5 @@
-"""Speech at the real kiosk, with a recogniser whose answers the test chooses."""
+"""Tests speech input at the real kiosk, with a mock recogniser whose transcripts the test
+chooses."""
 
 import os
 import re
@@ -61,7 +62,7 @@ class DraftTest(Journey):
         self.wait_note(self.hub)
 
     def check_later_notes(self, client, ticket):
-        """She adds two recordings, and the manager removes the first."""
+        """The visitor adds two voice notes to her ticket, and the manager removes the first."""
         slip = self.kiosk.tree().of_role("qr")[0].value
         for words in ("郁金香", "还在漏" + MARKER):
             self.kiosk.end_visit()
@@ -73,7 +74,8 @@ class DraftTest(Journey):
             self.assertIn(words, client.get("/counter/matter/%s?lang=zh" % ticket).body.decode())
         page = client.get("/counter/ledger/strike/step/" + ticket)
         self.assertIn("请在网页上听", page.body.decode())
-        self.assertNotIn("T2dnU", page.body.decode())  # An Ogg file in base64.
+        # "T2dnU" is how an Ogg file begins in base64.
+        self.assertNotIn("T2dnU", page.body.decode())
         page = client.get([link for link in page.links if ticket + "/" in link][-1])
         form = page.forms[-1]
         client.submit(form, {**form.shown, **dict(form.buttons)})
@@ -120,7 +122,8 @@ class FailureTest(Journey):
         reply(MARKER)
         self.assertIn(MARKER, listening.wait_for_outcome(self.kiosk).text())
 
-        # A visitor leaves, and her answer comes while the next one waits.
+        # A visitor leaves, and the recogniser's result for her arrives while the next visitor is
+        # waiting.
         self.tap("listen.again")
         _, first = self.recogniser.take()
         self.tap("nav.home nav.end home.listen")
@@ -152,7 +155,7 @@ class FailureTest(Journey):
         self.assertFalse(tree.has("submit"))
         self.assertTrue(self.recogniser.questions.empty())
 
-        # The recogniser never answers this one.
+        # The recogniser never returns a transcript for this recording.
         self.kiosk.microphone.write_bytes(listening.make_syllables(60, amplitude=8))
         self.tap("note.start")
         self.send_note()

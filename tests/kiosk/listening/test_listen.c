@@ -1,4 +1,5 @@
-/* 说一说 and the drafts of voice notes, with the microphone's news given by the test. */
+/* Tests 说一说 (voice search) and the automatic transcripts of voice notes. The test supplies the
+ * microphone's events. */
 #include "base/str.h"
 #include "core/i18n/msg/listening.h"
 #include "kiosk/screens/forms/flow.h"
@@ -102,7 +103,8 @@ static void test_two_failures(struct world *world)
     CHECK_INT(listen_find_awaited(&world->app), 0);
     touch(world, "listen.note note.start note.stop note.keep");
     CHECK(draft_has_note(&world->app.visit.draft));
-    /* The words may come after the note was kept. */
+    /* The recogniser's transcript may arrive after the visitor has chosen to keep the voice
+     * note. */
     answer(world, listen_find_awaited(&world->app), "我不想活了");
     CHECK(shows(world, "12356"));
     touch(world, "note.forget");

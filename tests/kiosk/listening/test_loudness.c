@@ -1,4 +1,5 @@
-/* When a sentence is over, and which recordings count as dead. */
+/* Tests how the end of a spoken sentence is detected, and which recordings count as coming from a
+ * dead microphone. */
 #include <math.h>
 
 #include "kiosk/audio/loudness.h"
@@ -7,12 +8,14 @@
 constexpr int FRAME = 1600;
 constexpr int FRAMES = 200;
 
-/* The last stretch lasts to the end, and has 0 frames. */
+/* A stretch of sound at one amplitude. In a list of them, the last has `frames` 0 and lasts to the
+ * end. */
 struct stretch {
     int amplitude, frames;
 };
 
-/* Measures a square wave around an offset until the sentence ends. */
+/* Feeds these stretches of a square wave with a DC offset to the loudness meter until it detects
+ * the end of a sentence, and returns the meter's state. */
 static struct loudness hear(const struct stretch *stretch)
 {
     static int16_t samples[FRAMES * FRAME];
@@ -33,10 +36,12 @@ static struct loudness hear(const struct stretch *stretch)
 
 #define HEAR(...) hear((const struct stretch[]){__VA_ARGS__})
 
-/* Three seconds of a sine wave with hiss, on an offset that fades as a sound card settles. */
+/* Three seconds of a sine wave with hiss, on a DC offset (`pop`) that fades as a sound card
+ * settles. */
 struct signal {
     int hz, amplitude, hiss, pop;
-    bool has_word; /* half a second that is three times as loud, soon after the start */
+    /* If set, half a second soon after the start is three times as loud, like a spoken word. */
+    bool has_word;
 };
 
 static bool is_steady(struct signal signal)
@@ -63,8 +68,9 @@ static void test_a_test_tone_is_no_noise(void)
     CHECK(!is_steady((struct signal){.hz = 437, .amplitude = 2000}));
     CHECK(!is_steady((struct signal){.hz = 1000, .amplitude = 32000, .hiss = 1}));
     CHECK(is_steady((struct signal){.hiss = 60}));
-    CHECK(is_steady((struct signal){.hz = 50, .amplitude = 12000}));             /* mains hum */
-    CHECK(is_steady((struct signal){.hz = 1000, .amplitude = 500, .hiss = 10})); /* USB's whine */
+    CHECK(is_steady((struct signal){.hz = 50, .amplitude = 12000})); /* mains hum */
+    /* the whine of USB interference */
+    CHECK(is_steady((struct signal){.hz = 1000, .amplitude = 500, .hiss = 10}));
 }
 
 static void test_a_settling_card_is_no_voice(void)

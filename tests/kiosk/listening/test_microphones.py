@@ -1,4 +1,5 @@
-"""The real kiosk with two sound cards, an empty socket, and a recogniser like SenseVoice."""
+"""Tests the real kiosk with two sound cards, a microphone jack with nothing plugged in, and a
+recogniser that behaves like SenseVoice."""
 
 import array
 

@@ -23,7 +23,7 @@ def read_samples(path):
 
 
 def mix_room(voices):
-    """Twenty seconds of six distant talkers."""
+    """Returns twenty seconds of background noise from six distant talkers."""
     talkers = list(enumerate(voices * 2))
     return array.array("h", (sum(one[(i + 9001 * k) % len(one)] for k, one in talkers) // 8
                              for i in range(20 * listening.RATE_HZ)))
@@ -47,7 +47,8 @@ class WhisperTest(StageTest):
         return wait_until(self.look_slowly, "the outcome of listening")
 
     def look_slowly(self):
-        """Slows the kiosk's time down while the model works, which takes long on a busy machine."""
+        """Returns the kiosk's screen once listening has an outcome, and otherwise None. It slows
+        the kiosk's clock while the speech model works, which takes long on a busy machine."""
         tree = self.kiosk.tree()
         if "在帮您找" in tree.text():
             with self.kiosk.held_still():
@@ -61,7 +62,7 @@ class WhisperTest(StageTest):
         self.assertEqual(find_in_clear(self.stage.folder, MARKER), [])
         tree = self.say(sentence)
         self.assertIn(MARKER, tree.text())
-        # With 说一说, these are all of her touches.
+        # After using 说一说 (voice search), the visitor needs only these taps.
         for prefix in ("found.service.haircut", "session.haircut", "session.book", "contact.agree",
                        "submit"):
             if prefix == "contact.agree":
@@ -78,7 +79,8 @@ class WhisperTest(StageTest):
         self.assertEqual(find_in_clear(self.stage.folder, MARKER), [])
 
     def hear_only_talk(self, room):
-        """Whatever the model makes of it, listening ends and nothing is stored."""
+        """Whatever the model recognises in the background noise, listening ends and nothing is
+        stored."""
         before = self.hub.report("op", kiosk="demo-1")
         self.assertEqual(self.say(room).screen, "listen")
         self.assertEqual(self.kiosk.tap("nav.home").screen, "home")

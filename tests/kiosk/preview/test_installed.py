@@ -62,25 +62,28 @@ class InstalledTest(StageTest):
                   zh="办事", en=LONG_LINE)
         misfits = self.read_card(head, "resident").split('class="preview-misfits"')[1]
         self.assertIn(LONG_LINE, misfits)
-        # A text that the draft does not write is no warning.
+        # A text that is too long but that the draft does not change is listed separately, and
+        # causes no warning.
         submit(head, head.get("/counter/studio/demo/review"), 'data-part="publish"')
         verdict, others = self.read_card(head, "resident").split('class="preview-others"')
         self.assertNotIn("preview-misfits", verdict)
         self.assertIn(LONG_LINE, others)
 
     def check_hanging(self, head, colleague):
-        """The script waits until its mark is removed, which the stage's end does too."""
+        """The script that replaces the preview program hangs until this marker file is removed,
+        which the end of the test does too."""
         mark = pathlib.Path(self.stage.folder, "hanging")
         pictures = re.findall(r'src="(/counter/preview/[^"]+)"', self.read_card(head, "family"))
         self.assertEqual(len(pictures), 4)
-        pictures = pictures[1:]  # The first was drawn with the card.
+        # The first picture was already drawn together with the editor's preview card.
+        pictures = pictures[1:]
         self.replace_program(
             ": > '{0}'; for i in $(seq 6000); do [ -e '{0}' ] || exit 1; sleep 0.05; done"
             .format(mark))
         with concurrent.futures.ThreadPoolExecutor(13) as pool:
             card = pool.submit(self.read_card, head, "elder")
             wait_until(mark.exists, "the preview program to start")
-            # These are more requests than the hub has threads for pages.
+            # These are more HTTP requests than the hub has threads for pages.
             waiting = [pool.submit(head.get, path) for path in 4 * pictures]
             self.assertEqual(self.hub.get("/healthz")[0], 200)
             colleague.fill(colleague.get("/counter/studio/demo/new/season"), "zh", zh="周五停水")
@@ -102,7 +105,9 @@ class InstalledTest(StageTest):
             self.replace_program(script)
             self.assertIn(FAILED, self.read_card(head, "elder"))
         self.program.unlink()
-        if not os.path.exists("/usr/lib/yizhan-hub/yizhan-preview"):  # The hub would run that one.
+        # If a preview program is installed on this machine, the hub would run it, so this case is
+        # skipped.
+        if not os.path.exists("/usr/lib/yizhan-hub/yizhan-preview"):
             self.assertIn(MISSING, self.read_card(head, "rider"))
 
 

@@ -12,7 +12,8 @@ from previewing import make_input, read_content, run_preview
 from stage import CONTENT, PATIENCE_S, StageTest, wait_until
 from x11 import pixels
 
-WIDTH, HEIGHT = 768, 1366  # The hub would assume another size if the kiosk did not report its own.
+# Not the hub's default screen size, so the preview matches only if the kiosk has reported its own.
+WIDTH, HEIGHT = 768, 1366
 
 
 def decode(png):
@@ -22,8 +23,9 @@ def decode(png):
 
 class PixelsTest(StageTest):
     def compare(self, name, draw):
-        """`draw` returns the preview's PNG. The kiosk may still be painting or fetching a picture,
-        and the minute in the header may change, so the comparison is repeated."""
+        """Waits until the preview PNG that `draw` returns equals the kiosk's screen. The comparison
+        is repeated, because the kiosk may still be painting or fetching a picture, and the minute
+        in the header may change."""
         def is_same():
             self.kiosk.settled()
             png = draw()
@@ -42,7 +44,8 @@ class PixelsTest(StageTest):
         self.compare(name, draw)
 
     def compare_card(self, variant):
-        """Compares the picture that a member gets from the hub."""
+        """Compares the kiosk's screen with the home screen preview that a staff member gets from
+        the hub's editor."""
         def draw():
             card = self.head.get("/counter/studio/demo/preview/menu/resident").body.decode()
             link = re.search(r'src="(/counter/preview/\w+/%s/1)"' % variant, card)[1]
@@ -60,7 +63,8 @@ class PixelsTest(StageTest):
         shutil.copytree(CONTENT, content)
         with open(content / "demo/station.yaml", "a", encoding="utf-8") as station:
             station.write("  counter_page: true\n")
-        # The preview shows all places as free, and the hub lends a kiosk none of so few.
+        # The capacity is lowered so that the kiosk matches the preview, which shows all places as
+        # free. Of so few places, the hub reserves none for a kiosk's offline bookings.
         for path in content.glob("demo/*.yaml"):
             path.write_text(re.sub(r"(id: (half-past-four|rider-tea)\n(.*\n)*? +capacity:) \d+"
                                    r"(\n +by_phone: true\n +kiosk_places: \d+)?",

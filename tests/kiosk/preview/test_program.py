@@ -1,4 +1,4 @@
-"""The report and the refusals of yizhan-preview."""
+"""Tests the report that yizhan-preview prints, and its errors for bad input."""
 
 import contextlib
 import copy

@@ -10,7 +10,8 @@
 constexpr int WIDTH_PX = 850;
 constexpr int HEIGHT_PX = 1200;
 
-/* A ruled table whose cells have bars for words. Each sheet has other bars. */
+/* Returns one pixel of a fake scanned sheet: a ruled table whose cells have bars in place of words.
+ * Each sheet has different bars. */
 static uint32_t paint_dot(int x, int y, int sheet)
 {
     enum { MARGIN = 50, CELL_W = 150, CELL_H = 44 };

@@ -1,4 +1,5 @@
-/* The player's command `sheets` (player.h). */
+/* The command `sheets` of the player of screen scripts (player.h), which makes fake scanned
+ * pages. */
 #ifndef KIOSK_SCREENS_PLAYER_SHEETS_H
 #define KIOSK_SCREENS_PLAYER_SHEETS_H
 

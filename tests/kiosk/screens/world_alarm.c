@@ -1,4 +1,5 @@
-/* What the hub and staff elsewhere do about alarms and urgent requests. */
+/* Simulates for screen tests what the hub and staff elsewhere do about alarms and urgent
+ * requests. */
 #include <stdio.h>
 
 #include "base/scope.h"
@@ -22,7 +23,8 @@ static bool submit(struct world *world, enum op_kind kind, const char *fields)
            verdict.code == VERDICT_ACCEPTED;
 }
 
-/* It is about the open alarm, or else about the request that was sent last. */
+/* Stores `reach`, the hub's report on whether it has reached staff, for the open alarm, or if there
+ * is none, for the request that was sent last. */
 static bool set_reach(struct world *world, const struct reach *reach)
 {
     const struct app *app = &world->app;

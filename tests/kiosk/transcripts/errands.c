@@ -1,4 +1,4 @@
-/* Goes through the content of a station, kind by kind. */
+/* Walks through a station's content as a visitor, one kind of item after another. */
 #include <ctype.h>
 #include <stdio.h>
 #include <string.h>
@@ -25,7 +25,7 @@ struct item {
     struct text name;
 };
 
-/* Begins the item's transcript; false if the item belongs to another station. */
+/* Begins the item's transcript. Returns false if the item belongs to another station. */
 static bool take_up(struct visitor_at_kiosk *her, enum volume volume, enum screen_id screen,
                     struct item item)
 {
@@ -42,7 +42,7 @@ static bool take_up(struct visitor_at_kiosk *her, enum volume volume, enum scree
     return true;
 }
 
-/* ---- pages, and all that only their links lead to ---- */
+/* ---- pages, and the screens that only their links lead to ---- */
 
 struct link {
     const char *id, *ref, *name;
@@ -102,7 +102,8 @@ static bool is_first_time(struct walk *walk, const struct link *link)
     return true;
 }
 
-/* Gives the first answer to each question of a policy's card, up to the outlook. */
+/* Chooses the first option at each question of a policy's eligibility check, until the screen with
+ * the outcome appears. */
 static void answer_policy(struct visitor_at_kiosk *her)
 {
     constexpr int QUESTIONS_MAX = 12;
@@ -123,7 +124,8 @@ static void answer_policy(struct visitor_at_kiosk *her)
     }
 }
 
-/* Reads the errand's screen, fills in each form that it leads to, and follows its other links. */
+/* Records the first screen of the visitor's current task, fills in each form that it leads to, and
+ * follows its other links. */
 static void browse(struct visitor_at_kiosk *her, int depth)
 {
     struct link links[LINKS_MAX];
@@ -150,7 +152,8 @@ static void browse(struct visitor_at_kiosk *her, int depth)
     }
 }
 
-/* The bar's buttons are on every screen, so no link of a page leads to these. */
+/* Taps the call and emergency buttons. They are in the bar on every screen, so no page's link leads
+ * to their screens. */
 static void ask_for_help(struct visitor_at_kiosk *her)
 {
     static const char *const buttons[] = {"#nav.call", "#nav.sos"};
@@ -294,7 +297,7 @@ static void borrow(struct visitor_at_kiosk *her, const struct lendable *lendable
     }
 }
 
-/* She comes back every week until it is handed out. */
+/* Simulates a visitor who comes back every week until the supply is handed out. */
 static void fetch_supply(struct visitor_at_kiosk *her, const struct appointment *appointment)
 {
     constexpr int WEEK_S = 7 * DAY_S;
@@ -380,7 +383,8 @@ static void plan_bookings(struct visitor_at_kiosk *her)
         if (take_up(
                 her, VOLUME_BOOKINGS, is_room ? SCREEN_ROOM : SCREEN_SERIES,
                 (struct item){is_room ? "room" : "activity", one->station, one->id, one->name})) {
-            /* A kiosk takes only a few bookings without a number in ten minutes. */
+            /* Bookings without a phone number are spread out, because a kiosk takes only a few of
+             * them in ten minutes. */
             instant at = her->now + (her->keeps_phone ? (instant)i * HOUR_S / 4 : 0);
             visitor_plan(her, (struct appointment){.at = at, .keep = errands_booking});
         }

@@ -1,4 +1,5 @@
-/* Errands that end in a ticket, with what staff and time make of it. */
+/* Simulates the visits that produce a ticket (a request or a booking), and records the ticket's
+ * page in each state that staff and the passing of time then give it. */
 #include <string.h>
 
 #include "base/str.h"
@@ -22,13 +23,16 @@ static void settle(struct visitor_at_kiosk *her, enum op_kind kind, enum status 
     world_event(world, (struct event){.kind = EVENT_DATA});
 }
 
-/* Staff at the hub act on a ticket, or on a session. */
+/* Submits an op of this kind as a staff member. `subject` is a session's id for OP_SESSION_OFF and
+ * OP_SESSION_ON, and otherwise a ticket's number. */
 static void work(struct visitor_at_kiosk *her, enum op_kind kind, const char *subject)
 {
     struct op_maker maker = {.store = her->walk.world->store, .env = &her->walk.world->env};
     struct intent intent = {.kind = kind};
     struct intent_answer answer;
-    her->walk.world->now = her->now; /* so that no step is dated after the next one */
+    /* Sets the clock back to the visitor's time, so that this op is not dated later than the next
+     * one. */
+    her->walk.world->now = her->now;
     if (kind == OP_SESSION_OFF || kind == OP_SESSION_ON) {
         str_copy(intent.work.session, sizeof intent.work.session, subject);
     } else {
@@ -42,7 +46,7 @@ static void work(struct visitor_at_kiosk *her, enum op_kind kind, const char *su
     settle(her, kind, answer.status, &answer.verdict);
 }
 
-/* On the ticket's page, she touches this button and says that she is sure. */
+/* Taps this button on the ticket's page, and confirms. */
 static void give_up(struct visitor_at_kiosk *her, const char *button, const char *state)
 {
     if (!walk_tap(&her->walk, button)) {
@@ -77,7 +81,8 @@ static void look_later(struct visitor_at_kiosk *her, const struct appointment *a
     visitor_look_up(her, &appointment->slip, appointment->state);
 }
 
-/* Files it, withdraws it, and has a second one refused. Then `slip` is a third one, still open. */
+/* Files the request and withdraws it, then files a second one that staff refuse. Leaves in `slip` a
+ * third one that is still open. */
 static bool file_and_fail(struct visitor_at_kiosk *her, struct slip_held *slip)
 {
     visitor_begin(her);
@@ -106,7 +111,8 @@ static bool is_asked_about(const struct request_kind *kind, size_t field, size_t
     return false;
 }
 
-/* Returns the earlier answer after which this question is asked, or NULL if it always is. */
+/* Returns the id of the option, in an earlier question, that makes the form ask `field`. Returns
+ * NULL if `field` is always asked. */
 static const char *answer_leading_to(struct arena *arena, const struct request_kind *kind,
                                      const struct field *field)
 {
@@ -119,7 +125,8 @@ static const char *answer_leading_to(struct arena *arena, const struct request_k
                         earlier->options[option % earlier->options_len].id);
 }
 
-/* Walks the form again for each answer that changes its questions, its warning or its promise. */
+/* Fills in the form again for each option that changes the later questions, the warning or the
+ * promised time limit. */
 static void answer_otherwise(struct visitor_at_kiosk *her, const struct request_kind *kind)
 {
     for (size_t i = 0; i < kind->fields_len; i++) {
@@ -145,7 +152,8 @@ static void answer_otherwise(struct visitor_at_kiosk *her, const struct request_
     her->errand.answers[0] = her->errand.answers[1] = nullptr;
 }
 
-/* The last ticket stays open, so it is filed after all other errands of the day. */
+/* Files a request that stays open, and plans to look at it a day after it is due. Because it stays
+ * open, it is filed after everything else that the visitor does that day. */
 static void leave_waiting(struct visitor_at_kiosk *her, const struct appointment *appointment)
 {
     struct appointment later = *appointment;
@@ -249,7 +257,8 @@ void errands_booking(struct visitor_at_kiosk *her, const struct appointment *app
     struct agenda next = agenda_next(&source, series->id, LOOKED_AT, arena);
     bool is_drop_in = series->bookable.capacity == 0;
     for (size_t i = 0; i < next.n; i++) {
-        /* Scanning the slip of a date that is about to begin would check her in. */
+        /* A session that is about to begin is avoided, because scanning its slip would check the
+         * visitor in. */
         bool has_room = next.items[i].mark == SESSION_OPEN || next.items[i].mark == SESSION_NOTED;
         if (is_drop_in || (has_room && next.items[i].starts_at > her->now + HOUR_S + MINUTE_S)) {
             her->errand.screen = SCREEN_SESSION;
@@ -285,7 +294,8 @@ static void work_on_wall(struct visitor_at_kiosk *her, enum op_kind kind, const 
            &verdict);
 }
 
-/* A neighbour answers the posting in each way that it offers; `claim` is her ticket, if any. */
+/* Simulates each way in which a neighbour can respond to an entry on the public board `wall`.
+ * `claim` receives the neighbour's slip, if one is printed. */
 static void answer_posting(struct visitor_at_kiosk *her, const struct wall *wall,
                            struct slip_held *claim)
 {

@@ -48,7 +48,8 @@ static void open_station(struct visitor_at_kiosk *her, const char *station, cons
     }
 }
 
-/* Each station has a world of its own. The first one, "demo", tells which others there are. */
+/* Walks each station in a test world of its own. The first station, "demo", supplies the list of
+ * the others. */
 static void walk_stations(struct visitor_at_kiosk *her, const char *content,
                           const char *const *given)
 {
@@ -66,7 +67,8 @@ static void walk_stations(struct visitor_at_kiosk *her, const char *content,
     }
 }
 
-/* For programs: a line for each screen or slip, with its time, errand, label and every phrase. */
+/* Writes a tab-separated table for other programs: a row for each screen or slip, with its time,
+ * its transcript's title, its label and each of its texts. */
 static bool write_table(struct paper *paper, const char *folder, const char *language)
 {
     SCOPED_BUF out = {};

@@ -73,7 +73,7 @@ size_t passage_len(const struct passage *passage)
     return n;
 }
 
-/* Counts the bytes of the phrases that the other passage has too. */
+/* Counts the bytes of the phrases that `passage` shares with `other`. */
 static size_t count_shared(const struct passage *passage, const struct passage *other)
 {
     size_t bytes = 0;
@@ -91,7 +91,8 @@ static bool is_same(const struct passage *passage, const struct passage *other)
     return a == nullptr && b == nullptr;
 }
 
-/* Sets `same` or `model` to one of the earlier passages of the same screen, if any fits. */
+/* Searches the list `earlier` for passages with the same label. Sets `passage->same` to an
+ * identical one, or else `passage->model` to the most similar one, if any is similar enough. */
 static void find_model(struct passage *earlier, struct passage *passage)
 {
     size_t most = count_shared(passage, passage) / 4;
@@ -118,8 +119,9 @@ static bool is_ticket(const struct passage *passage)
     return str_starts(passage->label, "ticket,");
 }
 
-/* Whether a later page of a ticket may leave this text out. That is so if every page of the
- * errand's tickets has it, or if the first one has it and this page repeats most of that one. */
+/* Returns whether `text` may be left out when `now`, a later view of a ticket's page, is written.
+ * It may if every ticket page in the transcript has the text, or if the first one has it and `now`
+ * repeats most of that page. */
 static bool is_repeated_on_ticket(const struct transcript *transcript, const struct passage *now,
                                   const char *text)
 {

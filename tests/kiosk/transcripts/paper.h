@@ -6,7 +6,8 @@
 
 #include "base/arena.h"
 
-/* The files of one language. Errands that share screens share a file. */
+/* Each language has one transcript file for each volume. Tasks that use the same screens are in the
+ * same volume. */
 enum volume { VOLUME_REQUESTS, VOLUME_BOOKINGS, VOLUME_THINGS, VOLUME_PAGES, VOLUME_COUNT };
 
 struct phrase {
@@ -14,19 +15,20 @@ struct phrase {
     struct phrase *next;
 };
 
-/* One screen with all its pages, or one slip. */
+/* The text of one screen with all its pages, or of one slip. */
 struct passage {
     const char *label;
-    const char *key; /* tells the screens of one visit apart */
-    int64_t at;      /* when she read it, in Unix time */
+    /* Identifies the screen within one visit, so that returning to it adds no second passage. */
+    const char *key;
+    int64_t at; /* When the visitor read the passage, in Unix time. */
     struct phrase *phrases;
     struct passage *next;
-    /* Set for writing. */
-    struct passage *same;  /* an earlier one with the same phrases, or NULL */
-    struct passage *model; /* an earlier one that is written in full and is much like it, or NULL */
+    /* The following members are set when the transcript is written out. */
+    struct passage *same;  /* An earlier passage with the same phrases, or NULL. */
+    struct passage *model; /* An earlier, very similar passage that is written in full, or NULL. */
     bool is_referred_to;
     int number;
-    struct passage *next_new; /* among those without `same` */
+    struct passage *next_new; /* The next passage in the list of those that have no `same`. */
 };
 
 struct transcript {

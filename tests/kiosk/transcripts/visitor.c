@@ -47,8 +47,8 @@ static bool fits_pattern(const char *at, char sign)
     }
 }
 
-/* Writes 9 for each character of a ticket's number, its short number and a phone number, which
- * differ in every errand. */
+/* Replaces each character of a ticket's number, its short number and a phone number with 9, because
+ * they differ in every errand. */
 static void level_numbers(char *text)
 {
     static const char *const patterns[] = {"XXX-XXXX-XXXX-XXXX-XXXX-X", "XXX-XXXX-XXX",
@@ -90,7 +90,8 @@ static void word_node(const struct draw_node *node, struct buf *out)
     level_numbers(out->data);
 }
 
-/* Returns how the pager's line begins on this page: all before the number of pages. */
+/* Returns the pager's label for the current page, cut off where the total number of pages would
+ * begin. */
 static const char *pager_words(struct visitor_at_kiosk *her)
 {
     struct arena *arena = &her->paper->arena;
@@ -99,7 +100,8 @@ static const char *pager_words(struct visitor_at_kiosk *her)
     return arena_strndup(arena, line, strcspn(line, "#"));
 }
 
-/* Adds what the passage does not have yet. A text that one page shows twice is kept twice. */
+/* Adds the page's texts that the passage does not have yet. A text that one page shows twice is
+ * kept twice. */
 static void copy_page(struct visitor_at_kiosk *her, const struct draw_list *list, int header_texts,
                       struct passage *to)
 {
@@ -137,7 +139,8 @@ static void tell_time(struct visitor_at_kiosk *her)
     }
 }
 
-/* A screen that she comes back to within a visit keeps its passage. */
+/* Returns the passage for the current screen. A screen that the visitor returns to within a visit
+ * keeps its passage. */
 static struct passage *passage_of_screen(struct visitor_at_kiosk *her)
 {
     const struct app *app = app_of(her);
@@ -203,7 +206,7 @@ void walk_look_through(struct walk *walk)
     walk_see(walk);
 }
 
-/* The walk asks this before each side trip. */
+/* The screen walk calls this before each optional detour. Returning false makes it take none. */
 bool walk_is_new([[maybe_unused]] struct walk *walk, [[maybe_unused]] const char *what)
 {
     return false;
@@ -221,7 +224,8 @@ static bool is_letter(char c)
     return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z');
 }
 
-/* A slip's node has a whole text, and the commands after it have its lines. */
+/* Lays out the slip, and fails if a line break splits a word. In the display list, a node holds a
+ * whole text, and the DRAW_TEXT commands after it hold its single lines. */
 static void check_lines(struct visitor_at_kiosk *her, struct slip_data data, bool is_large,
                         struct arena *arena)
 {
@@ -277,7 +281,8 @@ void visitor_fail(struct visitor_at_kiosk *her, const char *why)
 
 /* ---- touching ---- */
 
-/* Turns to the page that has this control and returns it, or stays and returns NULL. */
+/* Turns to the page that has this control, and returns the control. If no page has it, stays on the
+ * current page and returns NULL. */
 static const struct draw_node *turn_to_control(struct visitor_at_kiosk *her, const char *id,
                                                bool is_beginning)
 {
@@ -305,7 +310,7 @@ const char *visitor_find(struct visitor_at_kiosk *her, const char *beginning)
     return node != nullptr ? arena_printf(&her->paper->arena, "#%s", node->id) : nullptr;
 }
 
-/* Returns her preferred answer to the question that this choice belongs to, or NULL. */
+/* Returns the visitor's preferred answer to the question that this choice belongs to, or NULL. */
 static const char *preferred_answer(const struct visitor_at_kiosk *her, const char *choice)
 {
     for (size_t i = 0; i < sizeof her->errand.answers / sizeof her->errand.answers[0]; i++) {
@@ -346,7 +351,8 @@ bool walk_tap(struct walk *walk, const char *what)
 void visitor_arrive(struct visitor_at_kiosk *her)
 {
     struct app *app = app_of(her);
-    her->walk.world->now = her->now; /* Errands take no time, so that they name the same times. */
+    /* The clock is reset so that errands take no time, and their screens name the same times. */
+    her->walk.world->now = her->now;
     world_event(her->walk.world, (struct event){.kind = EVENT_TIME});
     app_wipe(app, SCREEN_HOME, &(struct effects){});
     app->visit.visitor = her->errand.as;
@@ -387,7 +393,7 @@ static bool tap_first(struct visitor_at_kiosk *her, const char *beginning)
     return id != nullptr && walk_tap(&her->walk, id);
 }
 
-/* Takes the way on from a screen that is no step of a form. */
+/* Taps the button that leads onward from a screen that is not a step of a form. */
 static bool go_on(struct visitor_at_kiosk *her)
 {
     static const char *const ways[] = {"item.go", "session.book", "submit", "place.", "seen."};

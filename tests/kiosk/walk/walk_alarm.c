@@ -11,7 +11,7 @@ static void see(struct walk *walk, const char *way)
     walk_see(walk);
 }
 
-/* The bar of an open alarm leaves every home screen less room. */
+/* Checks every home screen while the bar of an open alarm takes some of its room. */
 static void see_homes(struct walk *walk)
 {
     struct app *app = &walk->world->app;
@@ -26,7 +26,8 @@ static void see_homes(struct walk *walk)
     }
 }
 
-/* The numbers stay where a page has no room for their bar, and where a helper's bar replaces it. */
+/* Checks that the emergency numbers stay visible where a page has no room for their bar, and where
+ * a helper's bar replaces it. */
 static void see_other_pages(struct walk *walk)
 {
     struct app *app = &walk->world->app;
@@ -53,7 +54,8 @@ static void see_out_of_service(struct walk *walk)
     world_event(walk->world, (struct event){.kind = EVENT_PAUSE, .pause = &pause});
 }
 
-/* The question covers the alarm's page. It is longest when it also has the order to leave. */
+/* Checks the inactivity warning about an unfinished form, which is drawn over the alarm's page. The
+ * warning is longest during a fire, when it also tells people to leave the building. */
 static void see_question_about_form(struct walk *walk)
 {
     struct app *app = &walk->world->app;

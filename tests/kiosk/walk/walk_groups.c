@@ -1,9 +1,10 @@
 /* Checks that no grid, timeline or other group is split over the columns of a page. A group is
- * drawn in reading order, so a card or key of it in another column begins above the one before it,
- * or is wholly at the left of all earlier ones. */
+ * drawn in reading order, so a split shows as a card or key that begins above the previous one, or
+ * lies wholly to the left of all earlier ones. */
 #include "kiosk/walk/walk.h"
 
-/* The voice reads each group without interruption, in the order in which they were put. */
+/* Checks that the voice reads each group without interruption, and the groups in the order in which
+ * they were laid out. */
 static void check_reading(struct walk *walk, const struct draw_list *list)
 {
     int before = 0, highest = 0;
@@ -31,7 +32,7 @@ void walk_groups(struct walk *walk)
         bool is_same = last != nullptr && last->group == cmd->group;
         struct box box = cmd->seen;
         if (is_same && box_contains(last->seen, box.x, box.y)) {
-            continue; /* it is drawn on that card or key */
+            continue; /* This node is drawn on top of the previous card or key. */
         }
         if (is_same && (box.y < last->seen.y || box.x + box.w <= left_x)) {
             walk_tell(walk, "a group is split over columns", "", box);

@@ -1,4 +1,5 @@
-/* 紧急求助 can be reached from every home screen, and its phone numbers are never out of sight. */
+/* Checks that the Emergency screen (紧急求助) can be reached from every home screen, and that its
+ * phone numbers are never out of sight. */
 #include <stdio.h>
 #include <string.h>
 

@@ -1,10 +1,11 @@
-/* Checks that the last page of a wide window holds no single item where that can be avoided. It can
- * if the page before has three items or more and ends with a row of a list, which would fit on the
- * last page too. The only row below a list's filters must stay, and so must a search's first
- * result. The check reads only the display lists. */
+/* Checks that the last page of a list in a wide window does not hold a lone item where that can be
+ * avoided. It can be avoided if the page before has three items or more and ends with a list row
+ * that would also fit on the last page. The only row below a list's filters must stay, and so must
+ * a search's first result. The check reads only the display lists. */
 #include "kiosk/walk/walk.h"
 
-/* The nodes of the turned list that are in no other of its nodes. */
+/* A summary of the paged list's items on one page. An item is a node of the list that is not inside
+ * another of its nodes. */
 struct items {
     int n;
     struct box turned;

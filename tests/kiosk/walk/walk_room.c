@@ -45,7 +45,8 @@ static const struct draw_cmd *find_turned(const struct draw_list *list)
     return nullptr;
 }
 
-/* The pager is drawn after the list that it turns, and begins with the button to the next page. */
+/* Returns the pager's first draw command. The pager is drawn after its list, and begins with the
+ * button to the next page. */
 static const struct draw_cmd *find_pager(const struct draw_list *list)
 {
     const struct draw_cmd *next = draw_find_id(list, "nav.next"), *cmd = find_turned(list);
@@ -55,7 +56,8 @@ static const struct draw_cmd *find_pager(const struct draw_list *list)
     return cmd;
 }
 
-/* What the page shows of the list, with two columns put one below the other. */
+/* Returns the size of the part of the list that the page shows, as if its two columns were
+ * stacked. */
 static struct size measure_page(const struct app *app, const struct draw_list *list)
 {
     const struct draw_cmd *turned = find_turned(list), *pager = find_pager(list);
@@ -75,7 +77,8 @@ static struct size measure_page(const struct app *app, const struct draw_list *l
                          halves[0].h + app->style.gap_px + halves[1].h};
 }
 
-/* The highest free rectangle within the strip. Paint inside `ignored` does not count. */
+/* Returns the tallest empty rectangle within the strip. Anything drawn inside `ignored` does not
+ * count. */
 static struct box find_free(const struct draw_list *list, struct box strip, struct box ignored)
 {
     const struct draw_cmd *pager = find_pager(list);
@@ -99,8 +102,9 @@ static struct box find_free(const struct draw_list *list, struct box strip, stru
     return best;
 }
 
-/* A list continues in the right column at the height at which it began. Nothing that follows it may
- * use the room above it, so this returns the part of the strip from its first paint on. */
+/* Returns `strip` without the space above the list's first item in it, if the strip is in the
+ * window's right half, and otherwise unchanged. A list continues in the right column at the height
+ * at which it began in the left one, so the space above cannot be used. */
 static struct box skip_indent(const struct draw_list *list, struct box strip)
 {
     const struct draw_cmd *pager = find_pager(list);
@@ -114,7 +118,7 @@ static struct box skip_indent(const struct draw_list *list, struct box strip)
     return strip;
 }
 
-/* The first or the last group of the turned list; 0: it has none. */
+/* Returns the first or the last group of the paged list, or 0 if it has none. */
 static int find_group(const struct draw_list *list, bool is_last)
 {
     int group = 0;
@@ -153,7 +157,8 @@ void walk_room(struct walk *walk)
     struct box pager = draw_find_id(list, "nav.next")->seen, turned = find_turned(list)->box;
     struct box ignored = {0, pager.y, list->window.w, is_last && following == 1 ? pager.h : 0};
     int top = walk_reach_top(walk);
-    /* Columns begin at the left margin, at the list, or in the middle of either. */
+    /* The x positions at which a column can begin: the window's left margin, the list's left edge,
+     * the middle of the list and the middle of the window. */
     const int starts[] = {style->margin_px, turned.x, turned.x + (turned.w + style->margin_px) / 2,
                           (list->window.w + style->margin_px) / 2};
     for (size_t i = 0; i < sizeof starts / sizeof starts[0]; i++) {

@@ -1,5 +1,5 @@
-/* Only what can be touched looks touchable, a result is said once, and no first page is half empty.
- */
+/* Checks that only touchable things look touchable, that a screen announces a result only once, and
+ * that no first page of several is more than half empty. */
 #include "base/str.h"
 #include "kiosk/walk/walk.h"
 
@@ -8,7 +8,8 @@ static bool holds_middle(struct box outer, struct box inner)
     return box_contains(outer, inner.x + inner.w / 2, inner.y + inner.h / 2);
 }
 
-/* A control that is switched off still looks like one. */
+/* Returns whether the command is a visible control. A disabled control counts, because it still
+ * looks like one. */
 static bool is_control(const struct draw_cmd *cmd)
 {
     return cmd->kind == DRAW_NODE && !box_is_empty(cmd->seen) &&
@@ -16,8 +17,8 @@ static bool is_control(const struct draw_cmd *cmd)
             cmd->node.trait == TRAIT_LEADS);
 }
 
-/* The shape belongs to a control or lies on one, or it is the ground of touchable rows, of keys, or
- * of the controls that a home page has on a card. */
+/* Returns whether the shape may look touchable: it belongs to a control or lies on one, or it is
+ * the background of touchable rows, of keys, or of the controls on a home page's card. */
 static bool is_touchable(const struct app *app, const struct draw_list *list, size_t first,
                          struct box shape)
 {
@@ -58,8 +59,8 @@ bool walk_is_lip(const struct style *style, const struct draw_list *list,
            face->box.y + face->box.h + style->lip_px == cmd->box.y + cmd->box.h;
 }
 
-/* An outline, or the colour of the filled button with round corners. A disc with a number is
- * neither. */
+/* Returns whether the rectangle looks like a button: it has an outline, or the filled button's
+ * colour and round corners. A disc with a number does not count. */
 static bool has_buttons_shape(const struct style *style, const struct draw_cmd *cmd)
 {
     if (cmd->kind != DRAW_RECT || box_is_empty(cmd->seen) || cmd->box.w == cmd->box.h) {
@@ -75,7 +76,8 @@ static bool has_buttons_shape(const struct style *style, const struct draw_cmd *
 static void look_at_shapes(struct walk *walk, const struct draw_list *list, size_t first)
 {
     const struct style *style = &walk->world->app.style;
-    /* A dialog's own panel comes right after the dimming. */
+    /* When a dialog is open (`first` > 0), its background panel is drawn before its first text.
+     * That panel may have a button's shape. */
     bool is_panel = first > 0;
     for (const struct draw_cmd *cmd = list->cmds + first; cmd < list->cmds + list->n; cmd++) {
         is_panel = is_panel && cmd->kind != DRAW_TEXT;
@@ -103,8 +105,9 @@ static bool is_on_control(const struct draw_list *list, size_t first, struct box
     return false;
 }
 
-/* A result has a tick on a seal, a banner or a tag. The ticks of a timeline are on discs of the
- * accent's colour, and those of a list belong to its rows. A blue one says "on time". */
+/* Checks that at most one check mark announces a result, on a round emblem, a banner or a tag.
+ * Other check marks do not count: a timeline's are on discs of the accent colour, a list's belong
+ * to its rows, and a blue one means "on time". */
 static void look_at_ticks(struct walk *walk, const struct draw_list *list, size_t first)
 {
     const struct style *style = &walk->world->app.style;
@@ -123,7 +126,8 @@ static void look_at_ticks(struct walk *walk, const struct draw_list *list, size_
     }
 }
 
-/* How far down the page is filled, in percent of the paged area, in the mean of its halves. */
+/* Returns how far down the page is filled, in percent of the paged area, averaged over its left and
+ * right halves. */
 static int measure_filling(const struct draw_list *list, const struct draw_cmd *paged)
 {
     constexpr int STRIPS = 2;
@@ -145,7 +149,8 @@ static int measure_filling(const struct draw_list *list, const struct draw_cmd *
     return 100 * filled / (STRIPS * paged->box.h);
 }
 
-/* Where keys or bars leave little room, one block that moves on may well empty half of it. */
+/* Checks that a page with a next page is at least half full. A small paged area, as beside keys or
+ * bars, is exempt: moving one block to the next page may empty half of it. */
 static void look_at_filling(struct walk *walk, const struct draw_list *list)
 {
     constexpr int FILLED_LEAST = 50;
@@ -162,12 +167,13 @@ static void look_at_filling(struct walk *walk, const struct draw_list *list)
 
 void walk_statements(struct walk *walk, const struct draw_list *list, size_t first)
 {
-    /* The menu's editor shows pictures of tiles. */
+    /* The menu editor is exempt, because it shows pictures of tiles. */
     if (app_location(&walk->world->app)->screen != SCREEN_STUDIO) {
         look_at_shapes(walk, list, first);
     }
     look_at_ticks(walk, list, first);
-    /* Staff pages have charts, maps and tables that cannot be divided. */
+    /* Staff pages need not be half full, because their charts, maps and tables cannot be split
+     * across pages. */
     if (!clerk_is_in(&walk->world->app.visit.staff.clerk) &&
         app_location(&walk->world->app)->page == 0) {
         look_at_filling(walk, list);

@@ -1,4 +1,6 @@
-/* Checks that a visitor finds her next step where she looks, and no other step where she taps. */
+/* Checks that a screen's layout is predictable: what a visitor needs next is on the first page, no
+ * heading stands alone, no control that undoes lies where she has just tapped, and no control moves
+ * when the network returns. */
 #include "kiosk/walk/walk.h"
 
 #include <stdio.h>
@@ -40,7 +42,8 @@ static void look_at_headings(struct walk *walk, const struct draw_list *list)
     }
 }
 
-/* A rating, a field to fill in, or staff's reply. */
+/* Returns whether the visitor needs this node first: a rating, a field to fill in, or a reply from
+ * staff. */
 static bool is_needed_first(const struct app *app, const struct draw_node *node)
 {
     enum screen_id screen = app_location(app)->screen;

@@ -1,4 +1,4 @@
-/* The rules for pictures, dashes and the colour of Emergency. */
+/* Checks the design rules for pictures, dashes and the colour of the Emergency button. */
 #include "base/str.h"
 #include "kiosk/walk/walk.h"
 
@@ -27,7 +27,8 @@ static const struct draw_cmd *find_surface(const struct draw_list *list,
     return nullptr;
 }
 
-/* A filled rectangle between the two is the text's ground. */
+/* Checks what is drawn beneath a text. A filled rectangle between a picture and the text counts as
+ * the text's background. */
 static void look_below_text(struct walk *walk, const struct draw_list *list,
                             const struct draw_cmd *text)
 {
@@ -69,7 +70,8 @@ static bool lies_on(const struct draw_list *list, const struct draw_cmd *surface
     return false;
 }
 
-/* Emergency is the only red button, the last of its bar, and the only filled one there. */
+/* Checks that Emergency is the only red button, the last of its bar, and the only filled one
+ * there. */
 static void look_at_emergency(struct walk *walk, const struct draw_list *list, size_t first)
 {
     const struct style *style = &walk->world->app.style;

@@ -1,5 +1,5 @@
-/* The walk of any station, whose transcript tests/system/stations checks. Each line of it is a word
- * and its values, with tabs between them. */
+/* Explores the screens of any station, and prints a transcript that tests/system/stations checks.
+ * Each line is a keyword and its values, separated by tabs. */
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
@@ -11,7 +11,8 @@
 constexpr int TILES_MAX = 16;
 constexpr int PAGES_MAX = 4;
 
-/* Writes the screen that a tile opens, what can be tapped there, and the bytes of its text. */
+/* Taps the tile `id`, and prints the name of the screen that opens, the controls that can be tapped
+ * there, and the size of its text in bytes. */
 static void follow_tile(struct walk *walk, const char *id)
 {
     const struct draw_cmd *cmd = nullptr;

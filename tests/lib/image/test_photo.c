@@ -1,4 +1,4 @@
-/* What becomes of a photo from a phone. */
+/* Tests how a photo from a phone is re-encoded. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -10,7 +10,7 @@
 constexpr int BASELINE = 0xC0;
 constexpr int PROGRESSIVE = 0xC2;
 
-/* Its left half is black. Noise is the worst case for a JPEG. */
+/* Returns a JPEG whose left half is black. With `is_noise` it has noise, which compresses worst. */
 static struct buf make_jpeg(int width, int height, bool is_noise)
 {
     struct buf jpeg = {};
@@ -95,7 +95,8 @@ static void test_noise_is_made_small_enough(void)
     buf_fini(&photo);
 }
 
-/* A small file whose header claims another size and kind. */
+/* Re-encodes a small JPEG whose header is changed to claim another size and `kind` (BASELINE or
+ * PROGRESSIVE). Returns photo_encode's status. */
 static enum status encode_claiming(int kind, int width, int height)
 {
     struct buf file = make_jpeg(16, 16, false), photo = {};
@@ -117,7 +118,8 @@ static enum status encode_claiming(int kind, int width, int height)
 static void test_the_limits(void)
 {
     struct buf photo = {};
-    /* The largest picture of a 200-megapixel camera is let in, and then found to break off. */
+    /* The largest picture of a 200-megapixel camera passes the size limit, and then fails because
+     * its data is truncated. */
     CHECK_INT(encode_claiming(BASELINE, 16384, 12288), ERR_PARSE);
     CHECK_INT(encode_claiming(BASELINE, 20000, 20000), ERR_LIMIT);
     CHECK_INT(encode_claiming(PROGRESSIVE, 8000, 6000), ERR_LIMIT);

@@ -1,5 +1,6 @@
-/* For test_transport.py: starts the messages in a JSON array on standard input all at once, and
- * prints "INDEX OUTCOME PAUSE CODE" as each ends. Its argument is the time-out in milliseconds. */
+/* A helper for test_transport.py. It reads a JSON array of messages from standard input, and sends
+ * them all at once. As each ends, it prints its index, its outcome, the seconds to wait before a
+ * retry, and the error code. The argument is the time-out in milliseconds. */
 #include <stdio.h>
 #include <string.h>
 
@@ -34,7 +35,8 @@ static bool start(struct transport *transport, size_t index, const json_t *item)
         .template_id = "T_1",
         .variables = variables,
         .variables_len = 2};
-    /* Without a URL, a provider's message would go to the real service. */
+    /* Only a URL on 127.0.0.1 is accepted. Without a URL, the message would go to the provider's
+     * real service. */
     if (!messaging_kind_find(text(item, "kind"), &account.kind) || account.url == nullptr ||
         strstr(account.url, "://127.0.0.1:") == nullptr) {
         return false;

@@ -1,4 +1,5 @@
-/* Signatures against the published examples, URLs, chat text, and the requests themselves. */
+/* Tests the messaging library: its signatures against the providers' published examples, its URLs
+ * and chat text, and the HTTP requests that it builds. */
 #include "base/buf.h"
 #include "base/scope.h"
 #include "base/utf8.h"
@@ -64,7 +65,8 @@ static void test_provider_signatures(struct arena *arena)
               "ACS3-HMAC-SHA256 Credential=ID,SignedHeaders=host;x-acs-action;x-acs-content-sha256;"
               "x-acs-date;x-acs-signature-nonce;x-acs-version,"
               "Signature=06563a9e1b43f5dfe96b81484da74bceab24a1d853912eee15083a6f0f3283c0");
-    /* At this time it is already 26 February in Beijing. */
+    /* The timestamp of this example is already 26 February in Beijing, but the signature must use
+     * the UTC date. */
     const char *tencent_headers[] = {"content-type:application/json; charset=utf-8",
                                      "host:cvm.tencentcloudapi.com"};
     struct signed_request tencent = {
@@ -206,7 +208,9 @@ static void test_refusals(struct arena *arena)
     struct messaging_message post = {.id = "a"};
     struct messaging_message text = {MESSAGING_TEXT, .phone = "138,139", .template_id = "1"};
     CHECK_STR(refusal_of(arena, aliyun, text), "rejected bad_phone");
-    text.phone = "138 0013 8000"; /* the example number, at the real provider */
+    /* The phone number used in examples and the demo is refused, because this account has no test
+     * URL and would send a real SMS. */
+    text.phone = "138 0013 8000";
     CHECK_STR(refusal_of(arena, aliyun, text), "rejected bad_phone");
     CHECK_STR(refusal_of(arena, aliyun, post), "rejected wrong_way");
     CHECK_STR(refusal_of(arena, webhook, post), "broken bad_secret");

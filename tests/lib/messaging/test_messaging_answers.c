@@ -1,10 +1,12 @@
-/* What each documented code, each HTTP status and each malformed answer leads to. */
+/* Tests the outcome that is derived from a messaging provider's response, for each documented error
+ * code, each HTTP status and each malformed body. */
 #include "base/arena.h"
 #include "base/scope.h"
 #include "lib/messaging/answer.h"
 #include "support/check.h"
 
-/* Returns "OUTCOME PAUSE CODE". */
+/* Interprets a provider's HTTP response. Returns the outcome, the seconds to wait before a retry
+ * and the error code, separated by spaces. */
 static const char *read_answer(struct arena *arena, enum messaging_kind kind, int status,
                                const char *body)
 {
@@ -111,7 +113,8 @@ static void test_statuses(struct arena *arena)
     CHECK_STR(read_answer(arena, MESSAGING_WEBHOOK, 302, ""), "broken 0 http_302");
     CHECK_STR(read_answer(arena, MESSAGING_WEBHOOK, 500, ""), "retry 0 http_500");
     CHECK_STR(read_answer(arena, MESSAGING_WEBHOOK, 504, ""), "throttled 0 http_504");
-    /* A gateway's error does not show that the text was not sent. */
+    /* After an HTTP gateway error the outcome is unknown, because the SMS may still have been
+     * sent. */
     CHECK_STR(read_answer(arena, MESSAGING_ALIYUN, 504, ""), "unknown 0 http_504");
     CHECK_STR(read_answer(arena, MESSAGING_ALIYUN, 500, "{\"Code\":\"New\"}"), "unknown 0 New");
     CHECK_STR(read_answer(arena, MESSAGING_ALIYUN, 400, "{\"Code\":\"Throttling\"}"),

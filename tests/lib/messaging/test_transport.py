@@ -21,7 +21,8 @@ def item(account, **changes):
 
 
 def send(*items, timeout_ms=60000, **environment):
-    """Returns "OUTCOME PAUSE CODE" for each item."""
+    """Sends the messages. Returns for each a string with its outcome, the seconds to wait before a
+    retry and the error code."""
     lines = subprocess.run([os.environ["SEND_MESSAGE"], str(timeout_ms)], input=json.dumps(items),
                            text=True, stdout=subprocess.PIPE, check=True, timeout=120,
                            env={**os.environ, **environment}).stdout.splitlines()

@@ -5,7 +5,8 @@ yizhan_test(test_late_answers SOURCES test_late_answers.c LINKS printer)
 yizhan_test(test_printer_uri SOURCES test_printer_uri.c LINKS printer)
 yizhan_test(test_printer_port SOURCES test_printer_port.c LINKS printer)
 yizhan_test(test_orders SOURCES test_orders.c LINKS printer)
-# The linker can wrap calls only in the program's own objects, so it has the library's source too.
+# The linker can wrap calls only in the program's own objects, so the test also compiles the
+# library's source file.
 yizhan_test(test_printer
   SOURCES test_printer.c emulator.c ${PROJECT_SOURCE_DIR}/src/lib/printer/printer_thread.c
   LINKS printer)
@@ -15,7 +16,7 @@ yizhan_test(test_serial_line
 target_link_options(test_serial_line PRIVATE -Wl,--wrap=ioctl)
 yizhan_test(test_slip_layout SOURCES test_slip_layout.c LINKS printer)
 
-# Needs zbarimg (package zbar-tools), which is not ours on purpose.
+# Needs zbarimg (package zbar-tools), so that an independent decoder reads the printed codes.
 yizhan_test(test_slip_print SOURCES test_slip_print.c LINKS printer render)
 target_compile_definitions(test_slip_print PRIVATE
   ICONS_PATH="${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/icons.bin"

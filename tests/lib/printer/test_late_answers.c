@@ -1,5 +1,6 @@
-/* The state machine against a printer whose answers come late, twice, or one question behind. Like
- * a USB printer, it keeps its answers while the port is closed. The clock is simulated. */
+/* Tests the printer's state machine against a printer whose replies to status queries come late,
+ * twice, or only after the next query. Like a USB printer, it keeps its replies while the port is
+ * closed. The clock is simulated. */
 #include "lib/printer/printer_machine.h"
 
 #include "support/check.h"
@@ -10,12 +11,13 @@ constexpr int HELD_MAX = 4096;
 constexpr int LOOK_MS = 20000;
 
 struct habits {
-    int left_over;  /* answers that an earlier program did not fetch */
-    int spacing_ms; /* between those */
-    int delay_ms;   /* of each answer */
-    int echo_ms;    /* after which it repeats each answer; 0: it does not */
-    int first_ms;   /* a further delay of its very first answer */
-    bool is_behind; /* it sends an answer only when the next question comes */
+    int left_over;  /* How many status replies an earlier program left unread in the printer. */
+    int spacing_ms; /* The time between the status replies that an earlier program left unread. */
+    int delay_ms;   /* The delay of each status reply. */
+    /* The printer repeats each status reply after this time, or never if it is 0. */
+    int echo_ms;
+    int first_ms;   /* An extra delay of the printer's very first status reply. */
+    bool is_behind; /* Whether the printer sends a status reply only when the next query comes. */
 };
 
 struct condition {
@@ -52,7 +54,7 @@ static void take_request(struct late_printer *printer, uint8_t answer, int64_t n
     }
 }
 
-/* Does one thing, or lets the time pass until the next. */
+/* Performs the next action of the state machine or the printer, or advances the clock to it. */
 static void step(struct play *play, struct late_printer *printer, const struct condition *condition,
                  int64_t until_ms)
 {
@@ -73,7 +75,8 @@ static void step(struct play *play, struct late_printer *printer, const struct c
     }
 }
 
-/* Returns whether no look named a fault that the printer lacks, and the last one was right. */
+/* Returns whether no status check reported a fault that the printer does not have, and the last
+ * check was right. */
 static bool is_understood(struct habits habits, const struct condition *condition)
 {
     static struct late_printer printer;

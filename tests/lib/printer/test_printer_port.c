@@ -1,4 +1,6 @@
-/* A USB printer's two peculiarities, on descriptors that behave like its driver in that respect. */
+/* Tests two peculiarities of a USB printer, on file descriptors that behave like its driver: only
+ * POLLOUT shows that data has arrived, and a read can fail although the printer is still
+ * connected. */
 #include "support/check.h"
 
 #include <errno.h>
@@ -13,7 +15,8 @@ static struct printer_port port_on(int fd, bool is_device)
         .uri.target = is_device ? PRINTER_AT_DEVICE : PRINTER_AT_TCP, .fd = fd, .size_before = -1};
 }
 
-/* A full pipe knows no TIOCOUTQ, and reports POLLOUT only when its other end has read. */
+/* A pipe stands in for the USB driver: it does not support TIOCOUTQ, and when full it reports
+ * POLLOUT only after its other end has read. */
 static void test_last_block_arrives_at_pollout(void)
 {
     constexpr int BLOCKS_MOST = 1024;
@@ -32,11 +35,12 @@ static void test_last_block_arrives_at_pollout(void)
     }
     CHECK(printer_port_has_arrived(&port));
     close(ends[0]);
-    CHECK(!printer_port_has_arrived(&port)); /* unplugged */
+    CHECK(!printer_port_has_arrived(&port)); /* The printer has been unplugged. */
     close(ends[1]);
 }
 
-/* Reading this process's address 0 fails with EIO, and the descriptor does not hang up. */
+/* A failed read must not count as a lost printer. /proc/self/mem stands in for the device: reading
+ * it at address 0 fails with EIO, and the descriptor does not hang up. */
 static void test_failed_read_is_no_loss(void)
 {
     char byte;

@@ -1,6 +1,6 @@
-/* The handshakes that need wires. A pseudo-terminal has none, so this test answers the port's
- * questions about DSR itself, and checks RTS/CTS by the setting that the kernel is given.
- * tests/system/e2e/test_devices.py has XON/XOFF. */
+/* Tests a serial printer's hardware flow control. A pseudo-terminal has no control wires, so the
+ * test fakes the DSR signal by wrapping ioctl, and checks RTS/CTS by the setting that the kernel is
+ * given. XON/XOFF is tested in tests/system/e2e/test_devices.py. */
 #define _GNU_SOURCE // NOLINT(bugprone-reserved-identifier,cert-dcl37-c,cert-dcl51-cpp)
 
 #include "support/check.h"
@@ -13,7 +13,8 @@
 
 #include "lib/printer/printer_port.h"
 
-/* The printer signals "busy" with SPARE bytes of its buffer left, and loses what does not fit. */
+/* The simulated printer has a buffer of BUFFER bytes. It signals "busy" when only SPARE bytes are
+ * free, and loses what does not fit. */
 constexpr int BUFFER = 512;
 constexpr int SPARE = 64;
 constexpr int SLIP_LEN = 3000;
@@ -39,7 +40,8 @@ int __wrap_ioctl(int fd, unsigned long request, ...)
 }
 // NOLINTEND(bugprone-reserved-identifier,cert-dcl37-c,cert-dcl51-cpp)
 
-/* Returns the printer's end of the line. */
+/* Opens `port` on a new pseudo-terminal with this flow control. Returns the descriptor of the other
+ * end, which stands for the printer. */
 static int open_line(struct printer_port *port, const char *flow)
 {
     char text[128], why[PRINTER_WHY_SIZE];
@@ -79,7 +81,7 @@ static size_t count_lost(const char *flow)
     }
     CHECK_INT((int64_t)sent, SLIP_LEN);
     signals = 0;
-    CHECK_INT((int64_t)send_bytes(&port, 3, true), 3); /* Without paper it stays busy. */
+    CHECK_INT((int64_t)send_bytes(&port, 3, true), 3); /* Without paper, the printer stays busy. */
     CHECK_INT(printer_port_close(&port), OK);
     close(fd);
     return lost;

@@ -69,7 +69,8 @@ static void test_every_syllable(struct syllables *syllables)
         }
         CHECK(sound.seconds > 0.1 && sound.seconds < 0.5);
         CHECK(sound.level > 2400 && sound.level < 4600);
-        CHECK(fabs(sound.offset) < 300); /* The files have about 1000. */
+        /* The recordings in the files have a DC offset of about 1000. */
+        CHECK(fabs(sound.offset) < 300);
     }
     CHECK_STR(missing.data, "chua chuai den ei fiao kei lia lo nen nou nun rua tei zhei ");
 }

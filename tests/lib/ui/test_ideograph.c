@@ -37,7 +37,7 @@ static void compare(TTF_Font *ttf, struct ideograph_font *font, uint32_t point, 
 static void try_face(void *ctx, const char *file, long index)
 {
     int *tried = ctx;
-    if (++*tried > 2) { /* The first two are the main faces. */
+    if (++*tried > 2) { /* The first two fonts tried are the main faces. */
         return;
     }
     size_t len = 0;

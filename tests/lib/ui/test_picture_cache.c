@@ -1,4 +1,4 @@
-/* Covers, scenes and photos: how they are cropped, and how they are decoded and kept. */
+/* Tests how pictures (covers, scenes and photos) are cropped, decoded and cached. */
 #include "support/check.h"
 
 #include <stdlib.h>
@@ -22,7 +22,7 @@ struct bench {
     struct render *render;
     struct arena arena;
     struct draw_list list;
-    struct buf photo; /* three squares: red, green and red */
+    struct buf photo; /* A photo of three squares: red, green and red. */
     bool has_arrived;
     int reads;
     SDL_sem *woken;
@@ -122,7 +122,7 @@ static void test_the_limit(struct bench *bench)
     CHECK_INT(bench->reads, reads);
     paint(bench, (struct box){0, 0, W, H}, (struct draw_art){.hash = "here"});
     CHECK_INT(bench->reads, reads + 1);
-    /* A 4K screen's scene alone is larger than the cache. */
+    /* At the size of a 4K screen, this one picture is larger than the whole cache. */
     paint(bench, (struct box){-1000, 0, 3840, 1280}, (struct draw_art){.hash = "here"});
     CHECK(render_stats(bench->render).picture_bytes <= PICTURE_CACHE_BYTES);
     CHECK(pixel(bench, 270, 400) == RED && pixel(bench, 290, 400) == GREEN);
@@ -151,7 +151,8 @@ static void test_in_the_background(struct bench *bench)
     CHECK_INT(show(bench, window, 200, 64), CENTRE_SKY);
     CHECK_INT(render_stats(bench->render).pixels, 0);
 
-    /* What may come next never pushes out the window's picture, and wakes nobody. */
+    /* Prefetched pictures never evict the picture on screen from the cache, and trigger no
+     * redraw. */
     for (int i = 0; i < 16; i++) {
         begin(bench, W, H);
         draw_art(&bench->list, (struct box){0, 0, W, H - i}, &(struct draw_art){.hash = "here"});

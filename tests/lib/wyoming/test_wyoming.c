@@ -15,10 +15,10 @@ constexpr int PATIENCE_MS = 60000;
 struct canned_server {
     int fd;
     struct wyoming_address address;
-    const char *answer; /* NULL: it never answers */
+    const char *answer; /* The bytes that the server answers with. If NULL, it never answers. */
 };
 
-/* Only the parser sees these addresses. */
+/* These addresses are only parsed. Nothing connects to them. */
 static void test_only_this_machine_can_be_named(void)
 {
     static const char *const good[] = {"unix:///run/a/socket", "tcp://127.0.0.1:10300",
@@ -62,7 +62,9 @@ static void *serve(void *ctx)
     return nullptr;
 }
 
-/* Asks for a transcript, which must be `text`; or with NULL, only checks the server. */
+/* Makes the server reply with `answer`, requests a transcription, and returns the status. The
+ * transcript must equal `text`. If `text` is NULL, the client only probes whether the server
+ * works. */
 static enum status ask(struct canned_server *server, const char *answer, const char *text)
 {
     static const int16_t samples[100];
@@ -116,7 +118,8 @@ static void *serve_twice(void *ctx)
     return serve(ctx);
 }
 
-/* SenseVoice ends a piece with an emoji, which is removed later. */
+/* A long recording is sent in two pieces. SenseVoice ends each piece's text with an emoji, which is
+ * removed later. */
 static void check_two_pieces(struct canned_server *server, const char *language, const char *text)
 {
     constexpr int SAMPLES = 31 * WYOMING_RATE_HZ;

@@ -1,4 +1,5 @@
-/* Keys, rights and stations; personal and confidential data; sessions and figures. */
+/* Tests the API's keys with their rights and stations, its handling of personal and confidential
+ * data, and its endpoints for event sessions and statistics. */
 #include "base/str.h"
 #include "core/staff/audit.h"
 #include "lib/sqlite/db.h"
@@ -59,7 +60,8 @@ static void test_each_right_opens_only_its_endpoints(struct scene *s)
             EXPECT(s, "error.code", is_open ? "-" : "no_right");
         }
     }
-    /* The ids of these stations contain that of the request's. */
+    /* This API key is for two stations whose ids contain "demo" as a substring. It must not give
+     * access to the request, which is at the station "demo". */
     scene_add_key(s, "other", "demo-2 my-demo", ALL_RIGHTS);
     for (const struct api_endpoint *one = api_endpoints; one->method != nullptr; one++) {
         if (try_endpoint(s, one, ticket) == 200) {
@@ -118,7 +120,8 @@ static void test_personal_data(struct scene *s)
 
     CHECK_INT(scene_move(s, ticket, "{'move':'take'}"), 200);
     CHECK_INT(scene_move(s, ticket, "{'move':'done','note':'好了'}"), 200);
-    for (int day = 0; day < 100; day++) { /* The hub distrusts a clock that jumps. */
+    /* Time passes day by day, because the hub distrusts a clock that jumps. */
+    for (int day = 0; day < 100; day++) {
         s->world.clock.wall += DAY_S;
         s->world.clock.mono_ms += 1000 * (int64_t)DAY_S;
         world_hub_time(&s->world);

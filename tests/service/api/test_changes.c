@@ -1,4 +1,5 @@
-/* A client that follows the cursor misses no change and gets none twice. */
+/* Tests that an API client that pages through the changed requests with the cursor misses no change
+ * and gets none twice. */
 #include <limits.h>
 #include <stdlib.h>
 
@@ -21,7 +22,8 @@ struct mirror {
     json_t *requests;
 };
 
-/* Reads one page, and returns how many requests it had. None may be as the mirror has it. */
+/* Reads one page of changes, and returns how many requests it had. Each must differ from the
+ * mirror's copy. */
 static size_t read_page(struct scene *s, struct mirror *mirror, int limit)
 {
     size_t i = 0;
@@ -40,7 +42,8 @@ static size_t read_page(struct scene *s, struct mirror *mirror, int limit)
     return i;
 }
 
-/* Reads to the end, and checks the mirror against the hub. Returns how many requests came. */
+/* Reads all remaining pages of changes, and checks the mirror against the hub. Returns how many
+ * changed requests were received. */
 static size_t catch_up(struct scene *s, struct mirror *mirror)
 {
     size_t n = read_page(s, mirror, 2);
@@ -78,7 +81,8 @@ static void test_changes_between_pages(struct scene *s, struct mirror *mirror)
     catch_up(s, mirror);
     CHECK_INT(catch_up(s, mirror), 0);
 
-    /* One op changes five requests, and the pages end in the middle of them. */
+    /* Ending the officer's employment is one op that changes all five requests, so the pages of two
+     * requests end in the middle of that op's changes. */
     struct clerk officer;
     hire(&s->world, "wang", MEMBER_OFFICER, "demo", &officer);
     for (int i = 0; i < 5; i++) {
@@ -116,7 +120,8 @@ static void add_partner(struct scene *s)
     submit(s, OP_PUBLISH, text);
 }
 
-/* The mirror must be right after each step of staff. */
+/* Submits one staff op on the ticket, and checks that the API client's mirror is right
+ * afterwards. */
 static void step(struct scene *s, struct mirror *mirror, enum op_kind kind, const char *ticket,
                  const char *more)
 {
@@ -181,7 +186,9 @@ static void test_a_job_of_merged_requests(struct scene *s, struct mirror *mirror
     EXPECT(s, "referred", "-");
 }
 
-/* A route leaves the request untaken. A system that takes it must end the job. */
+/* A request that is passed automatically to a partner organisation still counts as not taken. An
+ * API client may take it only by the ticket into which its duplicates were merged (`lead`), and
+ * that must end the partner's job. */
 static void test_a_system_takes_a_job_only_by_the_lead(struct scene *s, struct mirror *mirror)
 {
     const char *lead = scene_file_at_kiosk(s, "property"), *other = merge_another(s, mirror, lead);
@@ -256,11 +263,13 @@ static void test_a_restore_with_the_journal(struct scene *s, struct mirror *mirr
     CHECK_STR(scene_file(s, A_LAMP), ticket);
     s->idempotency_key = nullptr;
     CHECK_INT(catch_up(s, mirror), 1);
-    CHECK(world_holds(&s->world)); /* It rebuilds the tables. */
+    CHECK(world_holds(&s->world)); /* world_holds also rebuilds the tables from the ops. */
     CHECK_INT(catch_up(s, mirror), 0);
 }
 
-/* The kiosk sends its op again, and that gets its old place, after another op than before. */
+/* After the hub is restored from a backup, a newer API cursor must be reported as lost. That must
+ * hold even once the kiosk has sent its op again, and the op has its old position in the log but
+ * follows a different op. */
 static void test_a_restore_that_loses_changes(struct scene *s, struct mirror *mirror)
 {
     world_settle(&s->world);
@@ -283,7 +292,8 @@ static void test_a_restore_that_loses_changes(struct scene *s, struct mirror *mi
     *mirror = earlier;
 }
 
-/* Storing that many ops would take long, so the test skips their numbers. */
+/* A client must get past API_WINDOW_OPS ops that change no request. Storing that many ops would
+ * take long, so the test only raises the last op's number. */
 static void test_a_long_stretch_without_changes(struct scene *s, struct mirror *mirror)
 {
     scene_add_key(s, "城运", "demo", ALL_RIGHTS);
@@ -296,7 +306,8 @@ static void test_a_long_stretch_without_changes(struct scene *s, struct mirror *
     CHECK_INT(catch_up(s, mirror), 1);
 }
 
-/* Counts the steps of SQLite for a call that finds no change. */
+/* Returns how many SQLite virtual machine steps are taken by an API call that finds no changed
+ * request. */
 static int64_t count_idle_steps(struct scene *s, struct mirror *mirror)
 {
     const char *sql = "SELECT sum(nstep) FROM sqlite_stmt WHERE busy = 0";

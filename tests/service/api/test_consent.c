@@ -1,4 +1,5 @@
-/* A system gets a request's personal part only with the resident's consent for that system. */
+/* Tests that an API client gets a request's personal data only if the resident has consented for
+ * that client. */
 #include <string.h>
 
 #include "base/str.h"
@@ -17,7 +18,8 @@ static struct outsiders read_at_kiosk(struct scene *s)
     return outsiders_read(s->world.kiosks[0].store, "demo", &s->arena);
 }
 
-/* The id under which the kiosk asks about this system; "": it does not. */
+/* Returns the id under which the kiosk asks for consent to the API client called `name`, or "" if
+ * it does not ask. */
 static const char *find_reader(struct scene *s, const char *name)
 {
     struct outside_readers readers = read_at_kiosk(s).systems;
@@ -54,7 +56,7 @@ static enum reason note(struct scene *s, const char *ticket, const char *reader,
         .reason;
 }
 
-/* Returns "shown", or why it is withheld. */
+/* Returns "shown", or the reason why the request's personal part is withheld. */
 static const char *read_personal(struct scene *s, const char *ticket)
 {
     CHECK_INT(scene_get(s, "/requests/%s", ticket), 200);
@@ -77,7 +79,7 @@ static int64_t count_readings(struct scene *s)
                      "SELECT count(*) FROM op WHERE kind = 'read' AND code = 'accepted'");
 }
 
-/* Counts the refusals of this request in the log of the station's manager. */
+/* Counts the refused attempts to read this request in the station's access log. */
 static int count_refusals(struct scene *s, const char *ticket)
 {
     struct audit_entry entries[4];
@@ -157,8 +159,8 @@ static void withdraw_last(struct scene *s)
     CHECK_INT(note(s, ticket, find_reader(s, "城运"), 0), REASON_NONE);
 }
 
-/* Returns how often the list of changes after the cursor names the request, and moves the cursor.
- */
+/* Fetches the changes after *cursor, and advances the cursor. Returns the number of requests listed
+ * if `ticket` is among them, and otherwise 0. */
 static int follow(struct scene *s, const char **cursor, const char *ticket)
 {
     int n = 0;
@@ -231,7 +233,8 @@ static void test_kiosks_know_the_readers_of_their_station(struct scene *s)
     }
 }
 
-/* An earlier release wrote no `reader` into a key's op, and gave kiosks no setting. */
+/* An earlier release wrote no `reader` field into the op that adds an API key, and did not send
+ * kiosks the setting "outsiders", which lists the API clients to ask consent for. */
 static void test_keys_of_an_earlier_release(struct scene *s)
 {
     submit(s, OP_API_KEY_ADD,

@@ -1,4 +1,5 @@
-/* Filing and moving requests, and sending such a call twice. */
+/* Tests filing requests and changing their state through the API, and repeating such a call with
+ * the same idempotency key. */
 #include "base/str.h"
 #include "core/store/records/query.h"
 #include "features/requests/agreed.h"
@@ -104,7 +105,8 @@ static void test_idempotency(struct scene *s)
     s->idempotency_key = "order-1";
     EXPECT_ERROR(s, scene_post(s, "/requests", "{'station':'demo'}"), "invalid");
     const char *ticket = scene_file(s, body);
-    /* By now that half day is over, and the system has a new key. */
+    /* The repeated call must still return the same ticket when the afternoon requested for the
+     * repair has passed, and the client has a new API key. */
     s->world.clock.wall += DAY_S;
     scene_add_key(s, "城运", "demo", ALL_RIGHTS);
     int64_t ops = count_ops(s);
@@ -125,7 +127,7 @@ static void test_idempotency(struct scene *s)
     CHECK(!str_equal(scene_file(s, A_LAMP), ticket));
     EXPECT_ERROR(s, scene_get(s, "/requests/%s", ticket), "no_right");
 
-    /* Two calls with one key pass their checks before either is stored. */
+    /* Two API calls with the same idempotency key pass their checks before either is stored. */
     s->authorization = first_key;
     s->idempotency_key = "race-1";
     s->meanwhile = file_a_lamp;

@@ -1,5 +1,6 @@
-/* A station takes every programme with answers unlike the example, and then changes each answer.
- * No sentence may name a day, time, place, price or name that is not the station's present one. */
+/* Installs every example programme at a station, answering its setup questions differently from the
+ * example, and then changes each answer. No sentence may then name a day, time, place, price or
+ * name other than the station's current one. */
 #include <regex.h>
 
 #include "base/str.h"
@@ -17,7 +18,7 @@
 #define STATION "riverside"
 #define FORMAT(...) arena_printf(&arena, __VA_ARGS__)
 
-/* What a fact looks like, and the demo's own names. */
+/* Matches text that states a fact, such as a day, time or place, and the demo's own names. */
 static const char fact_pattern[] =
     "周(一|二|三|四|五|六|日)($|[ -~]|、|，|上|下|的|见|至|只|；)|每月 [0-9]|[0-9] ?(月|日|元|位|个位子|点前|号楼)|[0-9]:[0-9]|点半|早上|"
     "上学日|工作日上|每天 |二楼|一楼(大|服|窗|多|共|健|东|谈)|大厅|广场；|健康角|休息区|梧桐|安和|学府|彩虹|墨香|墨韵|"
@@ -26,7 +27,9 @@ static const char fact_pattern[] =
     "arcade|seniors' helper|example\\.org|甲字|乙字";
 
 struct answer {
-    const char *typed, *zh, *en; /* The words are those of the screen, where it has any. */
+    /* An answer to a setup question as the manager types it, and the Chinese and English words that
+     * the kiosk shows for it, if any. */
+    const char *typed, *zh, *en;
 };
 static const struct {
     const char *id;
@@ -117,7 +120,8 @@ static void blank_out(char *text, const char *words)
     }
 }
 
-/* Once the present answers are struck out, no fact may be left. */
+/* Checks that no text in `value` names a day, time, place, price or name, apart from the station's
+ * current answers to the setup questions. */
 static void check_texts(const char *name, const json_t *value, const struct questions *questions,
                         int round)
 {
@@ -138,7 +142,8 @@ static void check_texts(const char *name, const json_t *value, const struct ques
     }
     json_object_foreach((json_t *)value, key, member)
     {
-        /* These are clocks, and the times at which a resident may want to leave for hospital. */
+        /* Two things may name fixed times, and are skipped: the fields that hold clock times, and
+         * the form question "leave", which asks when a resident wants to leave for hospital. */
         if (!key_list_has("starts ends from until", key) &&
             !str_equal(json_word(value, "id"), "leave")) {
             check_texts(name, member, questions, round);
@@ -181,7 +186,8 @@ static void check_shown(const struct questions *questions, int round, const stru
     }
 }
 
-/* Each page of the programme has the answers, and every timetable in it was asked for. */
+/* Checks that each page of the programme shows the answers to its setup questions, and that a setup
+ * question covers each of its timetables. */
 static void check_screens(const json_t *added, const struct questions *questions, int round)
 {
     struct catalogue catalogue = {};
@@ -267,7 +273,9 @@ static size_t try_programme(const struct programme *programme)
     }
     CHECK_STR(questions_check(&questions) ? "" : programme->key, "");
     for (struct question *one = questions.all; one < questions.all + questions.n; one++) {
-        if (one->type == QUESTION_PEOPLE) { /* Two in each turn contradict the one place. */
+        /* The answer "2 people" must be refused, because the time slots have only one place
+         * each. */
+        if (one->type == QUESTION_PEOPLE) {
             one->typed = "2";
             CHECK(!questions_check(&questions));
             one->typed = find_answer(one, 0).typed;
@@ -300,7 +308,8 @@ static void test_every_programme(void)
     CHECK(offered > 120 && asked > 300);
 }
 
-/* Some tiles and objects come only with several programmes. */
+/* Installs all programmes together, because some tiles and content objects are added only for a
+ * combination of programmes. */
 static void test_all_together(void)
 {
     struct installer installer;
@@ -323,7 +332,8 @@ static void test_all_together(void)
     addition_fini(&addition);
 }
 
-/* Gives the first round's answers, but for one. */
+/* Lists the setup questions of the programme `key`, and fills in the test's first set of answers,
+ * except that question `id` gets `typed`. Returns that question. */
 static struct question *answer_with(struct questions *questions, const char *key, const char *id,
                                     const char *typed)
 {
@@ -409,7 +419,8 @@ static void test_a_confidential_form_keeps_its_cover(void)
               "Contact within 5 working days");
 }
 
-/* The shared content, and a station with what every station gets. */
+/* Returns a copy of the content with only the objects that all stations share, and the station
+ * STATION without optional programmes. */
 static json_t *make_bare_station(void)
 {
     json_t *copy = copy_of_rows(examples.in_force, examples.in_force_len), *object;

@@ -1,4 +1,5 @@
-/* The example programmes as a whole, and stations that have content of their own. */
+/* Tests the installing of example programmes: all of them together, and at stations that already
+ * have content of their own. */
 #include "base/str.h"
 #include "core/content/diff/edit.h"
 #include "core/content/load/key_forms.h"
@@ -50,7 +51,8 @@ static void check_valid(const json_t *before, const json_t *after)
     }
 }
 
-/* Replaces *content. Returns the number of tiles that found no room. */
+/* Installs the programme, replacing *content with the result. Returns the number of tiles that
+ * found no room. */
 static size_t adopt(json_t **content, const char *station, const struct programme *programme)
 {
     struct installer installer;
@@ -111,7 +113,8 @@ static size_t count_values(const json_t *value)
     return n;
 }
 
-/* One by one from the last, they give a station what they give it together. */
+/* Installing the programmes one by one in reverse order gives the same content as installing them
+ * together. */
 static void test_the_order_does_not_matter(void)
 {
     struct installer installer;
@@ -147,7 +150,8 @@ static void test_content_that_exists(void)
     installer_begin(&installer, &examples, "demo", content);
     CHECK(installer_has(&installer, choir));
 
-    /* A colleague has loaded a home screen for riders since this one went into a draft. */
+    /* The draft adds a home screen for riders, but the station already has one, as when a colleague
+     * has loaded it meanwhile. The check must report an error. */
     json_t *twice = json_copy(before);
     json_t *menu = json_deep_copy(copy_menu(before, "rider"));
     json_object_set_new(menu, "id", json_string("second"));
@@ -162,7 +166,8 @@ static void test_content_that_exists(void)
     json_decref(edits);
     json_decref(twice);
 
-    /* Its id, its stock group and its category are in the way, or missing. */
+    /* Installing must still work when the id that a programme would get, or its stock group, is
+     * already taken, or when its category is missing. */
     json_t *other = json_deep_copy(copy_object(content, "room", "meeting"));
     json_object_set_new(other, "id", json_string("demo-choir"));
     json_object_set_new(content, "room/demo-choir", other);
@@ -178,7 +183,7 @@ static void test_content_that_exists(void)
     CHECK(copy_object(content, "category", "arts") != nullptr);
     CHECK_STR(json_word(copy_object(content, "lendable", "demo-umbrellas"), "group"), "umba");
 
-    /* The home screens of residents and families are full. */
+    /* The home screens for residents and for families are full, so two tiles find no room. */
     json_object_del(content, "page/facilities");
     CHECK_INT(adopt(&content, "demo", examples_find_programme(&examples, "amenities.water")), 2);
     json_decref(content);

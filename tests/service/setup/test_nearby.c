@@ -1,10 +1,11 @@
-/* The ways in which managers list estates and streets. */
+/* Tests the parsing of the lists of housing estates and streets that managers type. */
 #include "base/scope.h"
 #include "core/content/diff/copy.h"
 #include "service/setup/nearby.h"
 #include "support/check.h"
 
-/* Returns the places in short, with the id of the other street after a crossing, or "refused". */
+/* Returns a short form of the parsed places, or "refused". A crossing is followed by the id of the
+ * other street. */
 static const char *read_list(enum nearby_list list, const char *lines, struct arena *arena)
 {
     struct nearby nearby = {};

@@ -1,4 +1,5 @@
-/* Starts stations from the real example programmes, and searches them for remains of the demo. */
+/* Creates stations from the shipped example programmes, and checks that no name, place or phone
+ * number of the demo station is left in their content. */
 #include "base/str.h"
 #include "core/content/catalogue/catalogue.h"
 #include "core/content/export/export.h"
@@ -17,10 +18,10 @@ constexpr int DEMO_WORDS_MAX = 400;
 struct bench {
     struct world world;
     struct arena arena;
-    struct arena scratch; /* holds what belongs to one station, and is emptied for the next */
+    struct arena scratch; /* Holds the data of one station, and is emptied for the next. */
     struct clerk head;
     struct setup_order order;
-    const struct content_row *demo; /* all of kiosk-config */
+    const struct content_row *demo; /* All content rows of kiosk-config. */
     size_t demo_len;
     const char *demo_words[DEMO_WORDS_MAX];
     size_t demo_words_len;
@@ -34,7 +35,8 @@ static void add_demo_word(struct bench *bench, const json_t *value)
     }
 }
 
-/* The names, addresses, phones and badges of the demo's places and people. */
+/* Collects the names, addresses, phone numbers and badges of the demo station's places and
+ * people. */
 static void gather_demo_words(struct bench *bench)
 {
     static const char *const keys[] = {"name",       "area",          "address",
@@ -86,7 +88,8 @@ static void end(struct bench *bench)
     arena_fini(&bench->scratch);
 }
 
-/* Leaves the batch open. Returns the station's id. */
+/* Creates a station with these programmes, and returns its id. The store's transaction is left
+ * open. */
 static const char *start_station(struct bench *bench, const char *const *programmes, size_t n)
 {
     struct store *store = bench->world.hub.store;
@@ -115,7 +118,8 @@ static void refuse_word(const struct content_row *row, const char *word)
     }
 }
 
-/* Returns the number of objects. */
+/* Checks that no content object contains a name or other detail of the demo station. Returns the
+ * number of objects. */
 static size_t check_no_demo(struct bench *bench)
 {
     static const char *const parts[] = {"梧桐",     "Wutong",     "临河",   "Linhe",  "Riverside",
@@ -138,7 +142,8 @@ static size_t check_no_demo(struct bench *bench)
     return n;
 }
 
-/* The exported files pass the check, and loading them would change nothing. */
+/* Exports the content, and checks that the files are valid and that loading them would change
+ * nothing. */
 static void check_export(struct bench *bench)
 {
     struct export_result files;
@@ -155,7 +160,8 @@ static void check_export(struct bench *bench)
     CHECK_INT(revision_compare(bench->world.hub.store, rows, n, &revision), REVISION_SAME);
 }
 
-/* Gives days, hours and places. A programme that needs more stays off. */
+/* Answers a programme's required setup questions about days, hours and places. A programme that
+ * needs further answers is not installed. */
 static void answer(struct bench *bench, struct questions questions)
 {
     static const char *const answers[QUESTION_TYPES] = {[QUESTION_TEXT] = "榕树厅",
@@ -183,7 +189,8 @@ static size_t list_programmes(struct bench *bench, const char **keys)
     return examples.programmes_len;
 }
 
-/* At each hour of a week, an alarm calls one of the head's own numbers, and no other station. */
+/* Checks that, at each hour of a week, an alarm is directed to the desk phone or the mobile phone
+ * that the manager entered at setup, and never to another station. */
 static void check_somebody_is_called(const struct catalogue *catalogue, const char *station)
 {
     for (instant at = TEST_NOW; at < TEST_NOW + 7 * DAY_S; at += HOUR_S) {
@@ -221,7 +228,8 @@ static void test_no_programme_and_all(struct bench *bench)
     end(bench);
 }
 
-/* Returns how many of the station's promises run through the night, and counts its alarms apart. */
+/* Returns how many of the station's time limits run through the night. Those of alarms are counted
+ * separately in *alarms. */
 static size_t count_night_promises(struct store *store, const char *station, size_t *alarms)
 {
     const struct catalogue *catalogue = store_catalogue(store);
@@ -278,7 +286,7 @@ static void check_rows_stay(struct bench *bench, const struct content_row *befor
         }
         json_auto_t *was = json_loads(old->json, 0, nullptr);
         json_auto_t *is = i < n ? json_loads(rows[i].json, 0, nullptr) : nullptr;
-        /* The order is a number across all stations. */
+        /* `order` is ignored, because it is numbered across all stations. */
         json_object_del(was, "order");
         json_object_del(is, "order");
         if (!json_equal(was, is)) {

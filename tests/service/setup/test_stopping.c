@@ -1,5 +1,6 @@
-/* Stopping and restarting the programmes of the example station, which was loaded from files.
- * It tries one of each section alone, or with the argument `all` every one. */
+/* Tests stopping and restarting the programmes of the example station, which was loaded from files.
+ * By default one programme of each content section is tried by itself; with the argument `all`,
+ * every programme is. */
 #include <ctype.h>
 #include <stdlib.h>
 
@@ -25,7 +26,8 @@ static json_t *demo, *content;
 
 enum direction { STOP, START };
 
-/* Every change allocates in the examples' arena, so a long test reads them anew. */
+/* Empties the arena of the example content, and reads the examples again. A long test needs this,
+ * because every change allocates in that arena. */
 static void read_examples(void)
 {
     arena_reset(&examples_arena);
@@ -48,7 +50,8 @@ static bool runs(const char *key)
     return row != nullptr && !row->is_stopped;
 }
 
-/* It goes through edits, as a publication does. Returns the number of tiles without room. */
+/* Stops or restarts a programme by means of edits, as a publication does. Returns the number of
+ * tiles that found no room. */
 static size_t turn(enum direction direction, const char *key)
 {
     SCOPED_ARENA scratch = {};
@@ -149,7 +152,7 @@ static void test_a_tile_of_several_programmes(void)
     }
     CHECK(find_tile("rooms") == nullptr);
 
-    /* Staff fill its place, and later make room again. */
+    /* Staff put another tile in the stopped programme's place, and later make room again. */
     const struct thing other = {"menu", "demo-resident", "other", ""};
     json_auto_t *tile = json_deep_copy(find_tile("policy"));
     json_object_set_new(tile, "id", json_string("other"));
@@ -233,7 +236,7 @@ static void test_edits_before_a_dated_stop_return(bool is_large)
          .state = PUBLICATION_IN_FORCE,
          .ends_at = TEST_NOW + DAY_S},
         {.id = "later", .station = "demo", .state = PUBLICATION_IN_FORCE}};
-    /* The draft that stops it has an edit of its own. */
+    /* The draft that stops the programme also has a separate edit of it. */
     set_word((struct thing){"service", "haircut", "", "who"}, "王师傅");
     struct installer installer = begin(content);
     struct addition change = stopping_stop(&installer, "services.haircut", "Li");
@@ -327,7 +330,8 @@ static void check_as_if_stopped(const json_t *original, bool may_reorder, const 
     content = actual;
 }
 
-/* Begins or ends the row as the hub does. */
+/* Applies the start of the publication in `row` to the content, or its end if its state is
+ * PUBLICATION_OVER, as the hub does. */
 static void turn_row(struct publication_row *row, struct publication_rows rows)
 {
     json_auto_t *before = content;
@@ -344,9 +348,10 @@ static void turn_row(struct publication_row *row, struct publication_rows rows)
     }
 }
 
-/* A letter stops or restarts the first or second programme, and a capital does so until a last day.
- * A digit ends the publication of that step, as its last day or a take-back does. `running` has the
- * letters of those that then run, and a "!" if staff are told of something that was left undone. */
+/* A scenario with two programmes. In `steps`, "a" or "b" stops or restarts the first or second
+ * programme, and a capital does so only until an end date. A digit ends the publication with that
+ * index, as its end date or a withdrawal would. `running` has the letters of the programmes that
+ * run afterwards, and a "!" if staff are told that something could not be undone. */
 struct story {
     const char *steps, *running;
 };
@@ -446,7 +451,8 @@ static void test_pauses_of_programmes_that_share(bool is_all)
         copy_set(content, &(struct thing){"menu", "demo-resident", "policy", KEY_TARGET}, target));
     check_pauses("rooms.meeting", "rooms.parlour", is_all);
 
-    /* The tea needs the riders' home screen, and the later decision about that one holds. */
+    /* The ginger tea programme needs the riders' home screen, which is a programme too. When
+     * changes to the two conflict, the later one decides whether that screen stays. */
     const char *const needing[] = {"gifts.ginger-tea", "menus.demo-rider"};
     play(needing, demo, (struct story){"Ab0", "!"});
     play(needing, demo, (struct story){"ab0", "ab"});

@@ -1,4 +1,5 @@
-/* What a hub tells and allows a kiosk that has only a ticket's number. */
+/* Tests what the hub reveals and allows to a kiosk that presents only a ticket's number, without
+ * the signed token from its slip. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -65,7 +66,8 @@ static const char *file(struct stage *s, const char *kind)
     return ticket;
 }
 
-/* For the day so many days ahead, on the slip of `lead` if that is not "". */
+/* Books the session that is `days` days ahead. If `lead` is not "", the booking joins that ticket's
+ * slip. */
 static const char *book(struct stage *s, int days, const char *lead)
 {
     char date[DATE_TEXT_SIZE], *ticket = arena_alloc(&s->arena, TICKET_SIZE);
@@ -102,7 +104,7 @@ static void operator_does(struct stage *s, enum op_kind kind, const char *ticket
     CHECK_INT(verdict.code, VERDICT_ACCEPTED);
 }
 
-/* The second kiosk asks. */
+/* Makes the second kiosk look the ticket up at the hub, and returns the hub's JSON response. */
 static const char *ask(struct stage *s, const char *ticket, const char *token, const char *staff)
 {
     struct test_kiosk *kiosk = &s->world.kiosks[1];
@@ -120,7 +122,8 @@ static bool has(const char *answer, const char *text)
     return strstr(answer, text) != nullptr;
 }
 
-/* A visitor's move at the second kiosk. Returns the ticket's state at the hub afterwards. */
+/* Submits a visitor's op on the ticket at the second kiosk, with the field `name` set to `value` in
+ * its body. Returns the ticket's state at the hub afterwards. */
 static const char *move(struct stage *s, enum op_kind kind, const char *ticket, const char *name,
                         const char *value)
 {
@@ -162,7 +165,7 @@ static void test_replies_need_the_code(struct stage *s)
     CHECK_STR(move(s, OP_WITHDRAW, ticket, "proof", "card"), "taken");
 }
 
-/* Its ops have neither a token nor "proof". */
+/* Ops from a kiosk of release 0.8 have neither a token nor "proof". */
 static void test_a_kiosk_of_release_0_8_only_takes_back(struct stage *s)
 {
     const char *ticket = file(s, "repair");
@@ -175,7 +178,8 @@ static void test_a_kiosk_of_release_0_8_only_takes_back(struct stage *s)
     CHECK_STR(move(s, OP_WITHDRAW, file(s, "repair"), "token", ""), "withdrawn");
 }
 
-/* The kiosk may have been offline, and not have heard of it. */
+/* The hub must refuse a voided slip itself, because the kiosk may have been offline and not know of
+ * the voiding. */
 static void test_the_hub_refuses_a_void_slip(struct stage *s)
 {
     const char *ticket = file(s, "repair"), *token = make_token(s, ticket, TICKET_REQUEST);
@@ -208,7 +212,9 @@ static void test_a_discreet_request_is_moved_only_with_the_code(struct stage *s,
     CHECK_STR(move(s, OP_WITHDRAW, file(s, kind), "helper", "wang"), "withdrawn");
 }
 
-/* The member whom it is about is shown a plain code. */
+/* The short code of release 0.8, which is just the last digits of the ticket number, must not be
+ * enough to withdraw a complaint, because the staff member complained about can see those
+ * digits. */
 static void test_a_plain_code_does_not_withdraw_a_complaint(struct stage *s)
 {
     for (int is_old_kiosk = 0; is_old_kiosk < 2; is_old_kiosk++) {
@@ -264,7 +270,8 @@ static const char *ask_by_code(struct stage *s, const char *ticket)
     return arena_strdup(&s->arena, sync_client_ask_answer(kiosk->client));
 }
 
-/* These tickets are made as by release 0.8, and the moves as by a kiosk of release 0.9. */
+/* The test's tickets are filed as release 0.8 files them, and the withdrawals are sent as a kiosk
+ * of release 0.9 sends them. */
 static void test_a_second_kiosk_finds_a_code(struct stage *s)
 {
     const char *ticket = file(s, "repair");

@@ -1,5 +1,5 @@
-/* A kiosk gets a row before the verdict of its own earlier op, and must end with the row's values.
- */
+/* A kiosk receives a changed row from the hub before it receives the verdict on its own earlier op
+ * about that row. The late verdict must not overwrite the row's newer values. */
 #include <stdio.h>
 
 #include "core/domain/number.h"
@@ -35,7 +35,8 @@ static void test_an_extension_outlasts_the_verdict_of_its_loan(void)
     (void)snprintf(body, sizeof body, "{\"ticket\":\"%s\",\"by\":\"wang\"}", ticket);
     instant due_at = submit(&world, world.hub.store, OP_LOAN_EXTEND, body).due_at;
 
-    /* While an alarm rings, the first sync after a start has only the first op. */
+    /* While an alarm rings, the first sync after a restart carries only the oldest pending op, so
+     * the verdicts on the later loans come after their rows. */
     submit(&world, kiosk->store, OP_SOS, "{}");
     world_restart_kiosk(&world, 0);
     world_settle(&world);

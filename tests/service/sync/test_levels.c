@@ -1,4 +1,5 @@
-/* A kiosk below the hub's minimum, and a hub below the kiosk's level (core/fleet/level.h). */
+/* Tests sync between mismatched releases: a kiosk whose compatibility level is below the hub's
+ * minimum, and a hub whose level is below the kiosk's (core/fleet/level.h). */
 #include "base/scope.h"
 #include "base/str.h"
 #include "core/fleet/level.h"
@@ -23,7 +24,7 @@ static void submit(struct test_kiosk *kiosk, enum op_kind kind, const char *body
     hex_encode(op.bytes, sizeof op.bytes, id);
 }
 
-/* Unlike world_settle, it allows for ops that stay unsent. */
+/* Syncs every kiosk a few times. Unlike world_settle, it tolerates ops that stay unsent. */
 static void exchange(struct world *world)
 {
     for (int i = 0; i < 4 * world->kiosks_len; i++) {
@@ -38,7 +39,8 @@ static void start(struct world *world)
                      "\"weekdays\":[\"wed\"],\"overnight\":true}]");
 }
 
-/* The first kiosk hears the second one's alarm and its end, and a revoked badge. */
+/* Checks that the first kiosk learns through sync of an alarm raised at the second kiosk, of that
+ * alarm's end, and of the dismissal of the staff member `member`. */
 static void check_hears(struct world *world, const char *member)
 {
     struct store *store = world->kiosks[0].store;
@@ -120,7 +122,8 @@ static void test_an_outdated_kiosk(bool does_hub_forget_its_runs)
     world_stop(&world);
 }
 
-/* A kiosk of 0.8 or earlier offers no emergency button unless this setting lists its op. */
+/* The hub must send the setting "ops", which lists the op kinds that it accepts. A kiosk of release
+ * 0.8 or earlier offers no emergency button unless "sos" is in that list. */
 static void test_an_outdated_kiosk_is_told_its_ops(void)
 {
     struct world world;
@@ -134,7 +137,8 @@ static void test_an_outdated_kiosk_is_told_its_ops(void)
     world_stop(&world);
 }
 
-/* The second kiosk stands for one of the hub's own release: its session is older than the flag. */
+/* The second kiosk stands in for a kiosk of the hub's own release, because its sync session began
+ * before is_rolled_back was set. */
 static void test_a_hub_that_was_rolled_back(void)
 {
     struct world world;

@@ -1,13 +1,13 @@
 yizhan_test(test_content_updates SOURCES test_updates.c LINKS store_fixture)
 yizhan_long_tests(test_content_updates)
-# kept_all_updates runs it.
+# The test kept_all_updates runs this program.
 add_dependencies(optimised-for-tests test_content_updates)
 set_target_properties(test_content_updates PROPERTIES EXCLUDE_FROM_ALL OFF)
 
 add_test(NAME editions COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_editions.py)
 yizhan_long_tests(editions)
 
-# It needs the git history, and the content as it is committed.
+# This test needs the git history, and the content as it is committed.
 add_test(NAME next_release COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_next_release.py)
 set_tests_properties(next_release PROPERTIES
   ENVIRONMENT "YIZHAN_BIN=${YIZHAN_JOURNEYS}")

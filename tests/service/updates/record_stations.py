@@ -22,7 +22,9 @@ from clocks import MORNING
 from service.updates.old_stations import ARCHIVE, take_all_updates
 from stage import Stage
 
-# The wizard fits this station's own form to its hours, as it does the copies of shared forms.
+# Extra wizard answers, by kind of station. The "point" station also gets home repairs, whose form
+# is the station's own: the wizard adapts it to the opening hours, as it does the copies of shared
+# forms.
 MORE = {"point": {"take.services.home-repair": "1", "services.home-repair.days.3": "1"}}
 
 

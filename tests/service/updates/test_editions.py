@@ -1,4 +1,5 @@
-"""Every release has its edition, and the committed file is what the script makes."""
+"""Checks that every release has a recorded snapshot (edition) of the example content, and that the
+committed file of editions matches what its script generates."""
 
 import gzip
 import pathlib

@@ -1,5 +1,6 @@
-"""Rehearses the next release as develop.md describes it. Today's edition is recorded, some words
-change, and each kind of station that today's wizard makes takes the updates."""
+"""Rehearses the next release as develop.md describes it: the current example content is recorded as
+an edition, some of its wording is changed, and each kind of station that the setup wizard makes
+applies the resulting updates."""
 
 import gzip
 import pathlib

@@ -1,5 +1,6 @@
-"""After all content updates, an unedited station of each kind and release tells visitors what a new
-one with the same programmes does. record_stations.py describes the recorded stations."""
+"""Checks that an unedited station of each kind, made by each earlier release, ends after all
+content updates with the same content for visitors as a new station with the same programmes.
+record_stations.py describes the archived stations."""
 
 import json
 import pathlib
@@ -40,7 +41,8 @@ def list_programmes(objects):
 
 
 def select_told(objects):
-    """Leaves out the forms that the station declines, and what updates.yaml leaves to a station."""
+    """Returns the content to compare. It leaves out the forms that the station does not offer, and
+    the sections and fields that updates.yaml lists as each station's own."""
     declined = next(one.get("declines", []) for name, one in objects.items()
                     if name.startswith("station/"))
     told = {}
@@ -82,8 +84,9 @@ def drop_links(value, ids):
 
 
 def list_differences(updated, new):
-    """Today's wizard may give the station a programme that cannot be unticked. Its objects and the
-    links to them are not compared. An older station keeps the report that every kind once got."""
+    """Returns a line for each difference between an updated old station and a new one. Two sets of
+    objects are ignored, with the links to them: those of a programme that today's wizard adds
+    without a choice, and the report that older wizards gave to every kind of station."""
     had, has = list_programmes(updated), list_programmes(new)
     added = set().union(*has.values()) - set().union(*(has.get(key, ()) for key in had))
     added |= had.get("always", set()) - set().union(*has.values())
@@ -138,7 +141,8 @@ class StationsTest(StageTest):
                          "these updates were left out or are still waiting")
         updated = read_objects(old / "updated")
         self.assertTrue([one for one in updated.values() if "replaces" in one], "it has no copies")
-        # Older wizards installed this page unasked. A station may use it, so no update removes it.
+        # Older wizards installed the page "phone-lessons" unasked. A station may use it, so no
+        # update removes it.
         differences = [line for line in list_differences(updated, self.make_new(old))
                        if not line.endswith("-phone-lessons: only the updated station has it")]
         if differences:
@@ -212,7 +216,8 @@ class StationsTest(StageTest):
         manager = start_manager(self.stage, self.unpack("e2723c1e/point") / "content")
         waiting = manager.list_waiting()
         self.assertIn("request.appointment", waiting)
-        # Mediation also uses the station's old form for appointments, whose update must stay.
+        # Adding these programmes must not change the list of pending updates. Mediation uses the
+        # station's old appointment form, whose update must stay pending.
         for programme in ("services.haircut", "services.haircut-home", "services.mediation"):
             self.add_for_free(manager, programme)
             self.assertEqual(manager.list_waiting(), waiting, programme)

@@ -1,5 +1,6 @@
-/* Updates for a station of the first wizard, which left no recorded data, and for today's example
- * station when a later release comes. tests/system/upgrade has the releases' real stations. */
+/* Tests content updates for a station made by the first setup wizard, which did not record what it
+ * installed, and for today's example station when a later release comes. Stations made by real
+ * releases are tested in tests/system/upgrade. */
 #include <stdlib.h>
 
 #include "base/scope.h"
@@ -55,7 +56,7 @@ static const char *list(const char *station)
     return keys;
 }
 
-/* Takes `after`. */
+/* Publishes `after` as the new content, and takes ownership of it. */
 static void publish(json_t *after)
 {
     json_auto_t *edits = edits_between(mechanisms, content, after);
@@ -103,7 +104,8 @@ static json_t *write_tree(const struct node *node)
     return value;
 }
 
-/* Records the current edition, and begins the next. */
+/* Simulates a new release: records the example content as a finished edition, so that later changes
+ * to the examples belong to the next one. */
 static void release(void)
 {
     (void)editions_find_first(&editions, editions.ways[EDITION_FILES].all);
@@ -143,7 +145,8 @@ static void take_all(void)
 static void test_own_changes_are_no_updates(void)
 {
     CHECK_STR(list("demo"), "");
-    /* Earlier editions lacked this key too. */
+    /* Removing `as_chosen` must count as the station's own change, although earlier editions of the
+     * example content lacked that key too. */
     CHECK_INT(json_object_del(get("request/home-repair", "urgencies.usual"), "as_chosen"), 0);
     json_string_set(get("request/come-by", "line.zh"), "本站的说法");
     json_object_del(content, "subject/nails");
@@ -176,7 +179,8 @@ static void test_facts_stay(void)
     ship("requests/come-by", "{when: {zh: 3 个工作日内来}}");
     json_auto_t *choir = json_deep_copy(json_object_get(content, "series/choir"));
     CHECK_STR(list("demo"), " request.come-by series.choir");
-    /* Its sentence still has the old limit, so the manager is asked. */
+    /* The update is flagged as a clash for the manager to decide, because the station changed the
+     * time limit to 7 days, while its sentence `when` still names the old limit. */
     CHECK(updates.objects->changes->has_clash);
     updates.objects->changes->prevails = true;
     take_all();
@@ -262,7 +266,8 @@ static void test_official_holidays_replace_an_estimate(void)
 
 /* ---- the first wizard ---- */
 
-/* In that wizard, each object but a menu brought all that it refers to. */
+/* Installs an example as the first wizard did: each object except a menu also brought every object
+ * that it refers to. */
 static void take_old(struct examples *old, struct example *example)
 {
     if (example == nullptr || example->node == nullptr || example->own != nullptr) {
@@ -277,7 +282,8 @@ static void take_old(struct examples *old, struct example *example)
     }
 }
 
-/* With NULL, it has every example. */
+/* Makes a station as the setup wizard did with that edition of the example content. `names` lists
+ * the examples to install, and NULL means all. */
 static void make_old_station(int edition, const char *names)
 {
     struct examples *old = &editions.ways[EDITION_WIZARD];
@@ -405,7 +411,8 @@ static const json_t *drop_days(const json_t *list)
     return copy;
 }
 
-/* The facts and a question's days are the station's own, and so is the layout of a home screen. */
+/* Checks that an installed content object equals today's example, except for what a station decides
+ * itself: its local facts, the days that a form's question offers, and a home screen's layout. */
 static void compare_with_shipped(int edition, const struct installed_copy *one)
 {
     const struct section *section = one->example->section;
@@ -420,7 +427,8 @@ static void compare_with_shipped(int edition, const struct installed_copy *one)
     }
 }
 
-/* These wizards knew no kinds of station. test_stations.py has the later ones. */
+/* The first two versions of the setup wizard made only one kind of station. Stations of later
+ * versions are tested in test_stations.py. */
 static void test_the_first_wizards_end_like_today(void)
 {
     for (int edition = FIRST_WIZARD; edition <= SECOND_WIZARD; edition++) {
@@ -432,7 +440,8 @@ static void test_the_first_wizards_end_like_today(void)
         CHECK_STR(list("s1"), "");
         for (const struct installed_copy *one = updates.bases.all; one != nullptr;
              one = one->next) {
-            /* A home screen with every tile is too full to change, so it keeps the old page. */
+            /* The page "policies" is not compared. This station's home screen has every tile and is
+             * too full to change, so it keeps the old version of that page. */
             if (one->own != nullptr && !str_equal(one->example->id, "policies")) {
                 compare_with_shipped(edition, one);
             }
@@ -543,7 +552,8 @@ static void ship_flags(bool is_set)
     }
 }
 
-/* Gives the station an edition with the old cap and no flags, and begins the next edition. */
+/* Sets both the station's content and the examples to OLD_CAP and the old flag values, and then
+ * records the examples as a released edition. */
 static void release_old_values(void)
 {
     begin_demo();
@@ -554,7 +564,8 @@ static void release_old_values(void)
     release();
 }
 
-/* The wizard records its edition for the station, and none for the shared content. */
+/* Notes, as the setup wizard does, which edition of the examples the station was installed from.
+ * The content shared by all stations gets no such note. */
 static void record_wizard(int edition)
 {
     origin_set(content, "demo", ORIGIN_ALWAYS, "edition", json_integer(edition));
@@ -611,10 +622,14 @@ static void test_values_date_a_station_without_records(void)
 {
     release_old_values();
     ship_cap(NEW_CAP);
-    CHECK_STR(list("demo"), ""); /* Staff may have chosen one old value. */
+    /* The station has no record of its edition. One value that matches an old edition is not enough
+     * to offer an update, because staff may have chosen it. */
+    CHECK_STR(list("demo"), "");
     ship_flags(true);
     set_cap(NEW_CAP);
-    CHECK_STR(list("demo"), ""); /* It has the new edition, so staff have removed the flags. */
+    /* NEW_CAP suggests that the station already has the new edition, so staff must have removed the
+     * flags themselves, and no update is offered. */
+    CHECK_STR(list("demo"), "");
     set_cap(OLD_CAP);
     CHECK(strstr(list("demo"), CAP_UPDATE) != nullptr);
     take_all();
@@ -668,7 +683,8 @@ static void run_tests(void)
     test_values_date_a_station_without_records();
 }
 
-/* With a folder as its argument, it only writes a station of the second wizard there. */
+/* With a folder as its argument, the program runs no tests, and writes into that folder the content
+ * of a station as the setup wizard's second version made it. */
 int main(int argc, char **argv)
 {
     read_editions();

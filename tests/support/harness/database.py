@@ -13,12 +13,14 @@ from paths import BIN, ROOT
 from support.postgres_server import PATIENCE_S, SWITCH, psql
 
 SUPPORT = Path(ROOT, "tests", "support")
-# A decorator for a test about SQLite's file or the journal.
+# A decorator that runs a test on SQLite even when the others use PostgreSQL. It is for tests of the
+# database file or the journal.
 on_sqlite = mock.patch.dict(os.environ, {SWITCH: ""})
 
 
 def choose_engine(path):
-    """With the switch on, a path that is not there yet becomes the URL file of a new database."""
+    """If the tests run on PostgreSQL and the path does not exist yet, makes a new database and
+    writes its URL into that file."""
     if os.environ.get(SWITCH) and not os.path.exists(path):
         subprocess.run([SUPPORT / "new_database.sh", BIN, path], check=True)
 

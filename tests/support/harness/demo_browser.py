@@ -20,7 +20,8 @@ class DemoBrowserTest(RunningDemoTest):
         return browser
 
     def open_page(self):
-        """Returns when the page shows the kiosk: its canvas has many colours."""
+        """Opens the demo page, and waits until it shows the kiosk, which is when its canvas has
+        many colours."""
         self.browser = self.open_browser(self.url)
         self.demo_tab, = self.browser.tabs()
         self.browser.wait("""(() => {
@@ -44,14 +45,16 @@ class DemoBrowserTest(RunningDemoTest):
         self.browser.wait_for("#setup-station")
 
     def wait_awake(self, holds, what):
-        """Like wait_kiosk, but first touches the idle screen if the posters have come meanwhile."""
+        """Like wait_kiosk, but first touches the idle screen if the kiosk has switched to it
+        meanwhile."""
         tree = self.wait_kiosk(lambda tree: holds(tree) or tree.screen == "attract", what)
         if not holds(tree):
             self.click_at(*self.on_page(*tree.node("attract.start").centre))
         return self.wait_kiosk(holds, what)
 
     def at(self, what):
-        """Where a node of the kiosk's screen is on the page."""
+        """Waits for the kiosk to show the node `what`, and returns its centre in the web page's
+        coordinates."""
         tree = self.wait_awake(lambda tree: tree.has(what), what)
         return self.on_page(*tree.node(what).centre)
 
@@ -63,7 +66,7 @@ class DemoBrowserTest(RunningDemoTest):
         return left + x * scale, top + y * scale
 
     def click_at(self, x, y):
-        """Returns the kiosk's next screen."""
+        """Clicks on the kiosk's picture, and returns the kiosk's next screen."""
         frame = self.tree.frame
         for kind in ("mouseMoved", "mousePressed", "mouseReleased"):
             self.browser.mouse(kind, x, y)
@@ -82,7 +85,8 @@ class DemoBrowserTest(RunningDemoTest):
         self.click_at(*self.on_page(*controls(tree)[0].centre))
 
     def submit(self):
-        """From the question for a phone number, if there is one, to the receipt's code."""
+        """Finishes a form, declining to give a phone number if asked. Returns the text of the
+        receipt's QR code."""
         self.wait_kiosk(lambda tree: tree.screen in ("contact", "review"), "the end of the form")
         if self.tree.screen == "contact":
             self.tap("contact.none")
@@ -90,7 +94,8 @@ class DemoBrowserTest(RunningDemoTest):
         return self.wait_screen("result").of_role("qr")[0].value
 
     def read_slip(self, tray, count):
-        """What zbarimg reads in the newest slip with a code, once the tray has so many of them."""
+        """Waits until the demo page's printer tray with the id `tray` shows `count` slips with a QR
+        code. Returns what zbarimg decodes from the newest."""
         images = "document.querySelectorAll('#%s button.paper img')" % tray
         self.browser.wait("%s.length === %d && %s[0].naturalWidth" % (images, count, images))
         address = self.browser.value("""(() => {

@@ -1,4 +1,5 @@
-"""Loads lists of errands on the staff web page, as a manager does."""
+"""Imports spreadsheets of errands (government services that the station explains) on the staff web
+page, as a manager does."""
 
 import csv
 import html
@@ -24,7 +25,8 @@ def write_csv(rows):
 
 
 def make_list(count):
-    """Returns a list of up to 1,000 errands, each as wordy as a real one."""
+    """Returns a CSV file of `count` errands, at most 1,000, each with as much text as a real
+    one."""
     chance = random.Random(1)
     names = [(thing, group + thing + step)
              for group in GROUPS for thing in THINGS for step in STEPS]
@@ -45,7 +47,8 @@ def read_words(page):
 
 
 def read_shown(page, form):
-    """What a browser would send of the preview's form, with the texts in its boxes."""
+    """Returns the values that a browser would submit for the preview's form, including those of its
+    textareas."""
     boxes = re.findall(r'(?s)<textarea[^>]* name="([^"]*)"[^>]*>(.*?)</textarea>',
                        page.body.decode())
     return form.shown | {name: html.unescape(words) for name, words in boxes if name in form.fields}
@@ -65,7 +68,8 @@ class Guide:
         return self.client.submit(form, {**form.shown, "table": table, **fields})
 
     def press(self, page, name, value=None, **answers):
-        """Presses the first button with this name, after giving the answers."""
+        """Submits the form of the page's first button with this name (and value, if given).
+        `answers` overrides the form's fields."""
         for form in page.forms:
             for button in form.buttons:
                 if button[0] == name and value in (None, button[1]):
@@ -74,12 +78,14 @@ class Guide:
         raise AssertionError(f"there is no button {name}:\n{read_words(page)}")
 
     def answer(self, page, **answers):
-        """Returns the preview with these answers."""
+        """Submits the import preview's form with `answers` overriding its fields, and returns the
+        new preview."""
         form = next(form for form in page.forms if form.has_file and "table" not in form.fields)
         return self.client.submit(form, {**read_shown(page, form), **answers})
 
     def confirm(self, page, **answers):
-        """Answers that change the result lead to a second preview."""
+        """Confirms the import, with `answers` overriding the preview's fields. If that changes the
+        result, a second preview appears, which is confirmed too."""
         page = self.press(page, "plan", **answers)
         page = self.press(page, "plan") if answers and "还没有导入" in read_words(page) else page
         assert "导入好了" in read_words(page), read_words(page)

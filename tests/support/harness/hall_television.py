@@ -1,4 +1,5 @@
-"""A manager who issues and revokes the address of the hall's television."""
+"""Helpers that act as a manager who issues and revokes the URL of the page for the hall's
+television."""
 
 import re
 import socket
@@ -9,7 +10,7 @@ PAGE = "/counter/admin/television"
 
 
 def make_options(host="127.0.0.1"):
-    """The hub's options for a television's port."""
+    """Returns the hub's command-line options that serve the television's page on a free port."""
     return ["--television", "%s:%d" % (host, free_port())]
 
 
@@ -23,20 +24,21 @@ def is_listening(hub):
 
 
 def read_address(page):
-    """The address as the manager's page shows it, or None."""
+    """Returns the television's URL as the manager's page shows it, or None."""
     found = re.search(r'id="television-address">(.*?)</p>', page.body.decode())
     return found and re.sub(r"</?b>", "", found[1])
 
 
 def move(manager, station, word):
-    """`manager` is a plain_client.Client that is signed in. Returns the page that follows."""
+    """Issues or revokes the television's URL, as `word` says, and returns the page that follows.
+    `manager` is a plain_client.Client that is signed in."""
     page = manager.get(PAGE + "?station=" + station)
     form, = (form for form in page.forms if form.action.startswith(PAGE))
     return manager.submit(form, {**form.shown, "move": word})
 
 
 def issue(hub, manager, station):
-    """Returns the address, once the hub listens there."""
+    """Issues the television's address, and returns it once the hub listens there."""
     address = read_address(move(manager, station, "issue"))
     wait_until(lambda: is_listening(hub), "the television's port")
     return address

@@ -1,5 +1,6 @@
-"""Goes through a table of a real hub's troubles: causes each, finds it on the start page, in
-status, in doctor and in /metrics, and cures it with its remedy."""
+"""Tests a table of health problems on a real hub. It causes each problem, finds it on the staff
+start page, in `yizhanctl status`, in `yizhanctl doctor` and in /metrics, and cures it with the
+printed remedy."""
 
 import html
 import json
@@ -13,8 +14,10 @@ from stage import wait_until
 
 LEVELS = {"warning": 1, "problem": 2}
 EVERYWHERE = ("status", "doctor", "metrics", "page")
-OUTSIDE = ("status", "doctor")  # for a trouble that no running hub can know
-BESIDE_PAGE = ("status", "doctor", "metrics")  # The page has a banner in other words.
+# The places that report a trouble which a running hub cannot know of.
+OUTSIDE = ("status", "doctor")
+# The places that report a trouble for which the start page has a differently worded banner.
+BESIDE_PAGE = ("status", "doctor", "metrics")
 REASON = "给技术员看的原因："
 
 # `remedy` is a part of the printed remedy, and `cure` does what it says.
@@ -58,7 +61,8 @@ class TableTest(PageTest):
         return page
 
     def check_more(self, case):
-        """Runs while the trouble lasts."""
+        """A hook for a subclass's further checks. It runs after the case's problem has been caused
+        and before it is cured."""
 
     def try_case(self, case):
         print(case.check, case.trouble, flush=True)
@@ -77,7 +81,8 @@ class TableTest(PageTest):
         label = "PROBLEM" if case.level == "problem" else "warning"
         lines = "%s %s\n        Remedy: %s\n" % (label, found["sentence"]["en"],
                                                  found["remedy"]["en"])
-        # A kiosk's row on the page has its name and its trouble apart.
+        # The start page shows a kiosk's name and its problem separately, never the whole sentence,
+        # so for a kiosk the remedy is looked for instead.
         words, _, reason = found["remedy" if case.check == "kiosk" else "sentence"][
             "zh"].partition(REASON)
         expected = {"status": lines, "doctor": lines, "page": words,
@@ -85,7 +90,8 @@ class TableTest(PageTest):
                     % (series, found["subject"], found["station"], LEVELS[case.level])}
         shown = {place: self.read_place(place) for place in case.places}
         for place, text in shown.items():
-            # The hub may use some of its reserve between two readings.
+            # Numbers of megabytes are ignored, because the hub may use some of its reserved space
+            # between two readings.
             self.assertIn(*(re.sub(r"\d+ ?M", "M", one) for one in (expected[place], text)), place)
         if "page" in shown:
             self.assertNotRegex(words, "[a-z]+ [a-z]+", "English belongs behind the label")

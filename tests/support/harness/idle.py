@@ -6,11 +6,12 @@ import time
 
 
 def switches(pid):
-    """By thread: how often it went to sleep, and how often another took its place."""
+    """Returns each thread's context switches: how often it went to sleep, and how often it was
+    preempted."""
     found = {}
     tasks = "/proc/%d/task" % pid
     for thread in os.listdir(tasks):
-        # One that ends between the list and the look is gone, as if it had not been listed.
+        # A thread that ends after it was listed is ignored.
         with contextlib.suppress(FileNotFoundError, ProcessLookupError):
             with open(os.path.join(tasks, thread, "status"), encoding="utf-8") as file:
                 lines = dict(line.split(":", 1) for line in file)

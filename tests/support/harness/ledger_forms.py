@@ -1,4 +1,5 @@
-"""Sends the forms of the ledgers' pages as a browser without a script does."""
+"""Submits the forms of the staff pages under /counter/ledger, as a browser without JavaScript
+does."""
 
 import html
 import re
@@ -22,7 +23,8 @@ def read_values(markup):
 
 
 def fill(client, page, part, values):
-    """Presses that button, after changing these values of its form."""
+    """Submits the page's form whose field "part" has the value `part`, with `values` overriding its
+    fields."""
     markup = next(one for one in re.findall(r"<form .*?</form>", page.body.decode(), re.DOTALL)
                   if 'name="part" value="%s"' % part in one)
     form = next(one for one in page.forms if one.action == "/counter/ledger")
@@ -30,7 +32,8 @@ def fill(client, page, part, values):
 
 
 def tick(client, page, tool, *ids):
-    """Ticks those residents in the register's table, and presses that tool."""
+    """Ticks the residents with these ids in the residents' register, and presses the button of the
+    bulk action `tool`."""
     return fill(client, page, "ticked." + tool, {"tick." + one: "1" for one in ids})
 
 

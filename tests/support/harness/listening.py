@@ -18,21 +18,22 @@ EXAMPLE = str(pathlib.Path(ROOT, "kiosk-config"))
 
 
 def make_syllables(seconds, amplitude=8000):
-    """A tone that swells twice a second."""
+    """Returns 16-bit samples of a tone that swells twice a second, like spoken syllables."""
     half = RATE_HZ // 2
     return array.array("h", (round(amplitude * math.sin(i / 5) * math.sin(math.pi * i / half) ** 2)
                              for i in range(half))).tobytes() * (2 * seconds)
 
 
 def make_hiss(seconds):
-    """The sound of an empty socket."""
+    """Returns the faint noise of an audio input with no microphone plugged in."""
     dice = random.Random(1)
     return array.array("h", (round(dice.gauss(0, 40)) for _ in range(RATE_HZ))).tobytes() * seconds
 
 
 def start_kiosk(stage, uri, delay_ms=16, env=None):
-    """Each recording reads the file kiosk.microphone from its start, and then zeros. With a delay
-    of 64 ms it does so in real time."""
+    """Starts a kiosk with the speech recogniser at `uri`. Each recording reads the file
+    kiosk.microphone from its start, and then zeros. With a delay of 64 ms it does so in real
+    time."""
     microphone = pathlib.Path(stage.folder, "microphone.pcm")
     microphone.write_bytes(make_syllables(1))
     kiosk = stage.start_kiosk(content=EXAMPLE, options=["--recogniser", uri], env={
@@ -90,5 +91,6 @@ class Recogniser(socketserver.ThreadingTCPServer):
         self.server_close()
 
     def take(self):
-        """Returns the next recording, and a function that answers with a text or raw bytes."""
+        """Waits for the kiosk's next recording. Returns it, and a function that sends the server's
+        reply: a transcript, or raw bytes."""
         return self.questions.get(timeout=PATIENCE_S)

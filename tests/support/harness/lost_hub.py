@@ -1,5 +1,6 @@
-"""A station from the wizard lives for three days without rclone, loses its hub, and gets it back
-from its kiosks by the manual's commands. A subclass supplies the machines."""
+"""A recovery scenario: a station made by the setup wizard runs for three days without rclone
+backups, and loses its hub. The hub is then restored from the backup copies on its kiosks, with the
+manual's commands. A subclass supplies the machines."""
 
 import datetime
 import re
@@ -17,7 +18,8 @@ MARKER = "标记MARKER"
 
 
 def read_commands(page):
-    """Returns the commands of yizhanctl from the manual's block that begins with fetch."""
+    """Returns the arguments of each yizhanctl command in the manual page's code block that begins
+    with `yizhanctl fetch`."""
     text = Path(ROOT, "assets/manual", page).read_text("utf-8")
     block = re.search(r"^    yizhanctl fetch .*?\n\n", text, re.M | re.S)[0]
     return [line.partition("#")[0].split()[1:] for line in block.strip().splitlines()]
@@ -39,11 +41,12 @@ class Phone(StaffPC):
 
 
 class LostHubStory:
-    """The subclass has `hub` (with ctl, rows and url), `clocks` (the hub's), `said` (the output of
-    setup), `page` and `certificate` of the staff web page, and the methods that raise here."""
+    """A subclass provides `hub` (with ctl, rows and url), `clocks` (the hub's), `said` (the output
+    of `yizhanctl setup`), the staff web page's URL `page` and its `certificate`, and the methods
+    that raise NotImplementedError here."""
 
     def list_copies(self):
-        """Returns the path of each kiosk's copy."""
+        """Returns the path of each kiosk's copy of the hub's backup."""
         raise NotImplementedError
 
     def read_hubs_copy(self):
@@ -58,7 +61,8 @@ class LostHubStory:
         return manager
 
     def add_event(self, content, folder):
-        """`content` is the hub's name for `folder`."""
+        """Adds a bookable event by exporting the content to `folder` and loading it again.
+        `content` is the path by which the hub's machine reaches `folder`."""
         self.hub.ctl("export", content)
         station = next(folder.glob("*/station.yaml")).parent
         self.station = station.name
@@ -85,7 +89,8 @@ class LostHubStory:
         self.assertEqual(len(self.list_bookings()), before + 2)
 
     def wait_for_copies(self):
-        """Lets the minute pass in which the hub adds its changes to its copy."""
+        """Advances the clock until the hub adds its latest changes to its backup copy, and waits
+        until every kiosk has that copy."""
         before = self.read_hubs_copy()
         self.clocks.pass_s(LOOK_S)
         wait_until(lambda: self.read_hubs_copy() != before, "the hub to extend its copy")

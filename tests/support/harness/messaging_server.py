@@ -28,11 +28,13 @@ from messaging_signatures import (b64, check_examples, sign_aliyun, sign_dingtal
                                   sign_tencent, sign_webhook, tencent_scope)
 
 KINDS = ("wecom", "dingtalk", "feishu", "webhook", "aliyun", "tencent")
-# How many messages are allowed in how many seconds, and the code for one too many.
+# Each chat service's rate limits, as pairs of a number of messages and a period in seconds, and its
+# error code for exceeding one.
 RATES = {"wecom": ([(20, 60)], 45009), "dingtalk": ([(20, 60)], 410100),
          "feishu": ([(100, 60), (5, 1)], 11232)}
-# For one phone: the way, the seconds, how many are allowed in them, and the code for one too many.
-NIGHT = "night"  # from 22:00 to 08:00 in China
+# A limit per phone number is a tuple: the way (call or text), a period in seconds, how many are
+# allowed in it, and the error code for one too many.
+NIGHT = "night"  # The period from 22:00 to 08:00 in China.
 PHONE_LIMITS = {
     "aliyun": [(way, seconds, most, "isv.BUSINESS_LIMIT_CONTROL") for way, seconds, most in (
         ("call", 60, 1), ("call", 3600, 5), ("call", 86400, 20), ("text", 86400, 50))],
@@ -40,7 +42,7 @@ PHONE_LIMITS = {
                 ("call", 86400, 5, "LimitExceeded.DeliveryFrequencyLimit"),
                 ("call", NIGHT, 1, "LimitExceeded.DeliveryFrequencyLimit"),
                 ("text", 86400, 2, "LimitExceeded.PhoneNumberDailyLimit")]}
-# The states of a call at Aliyun. Its list is incomplete: its own example has "502".
+# The states of a call at Aliyun. Aliyun's documented list is incomplete: its own example has "502".
 CALL_STATES = {"heard": ("200000", "200001"),
                "missed": ("200002", "200003", "200005", "200007", "200010"),
                "dead": ("200004", "200011"),
@@ -48,17 +50,21 @@ CALL_STATES = {"heard": ("200000", "200001"),
                           "482", "500", "999999", "502"),
                "under way": ("200101", "200102", "200103")}
 HEARD, NOT_PICKED_UP, CUT_OFF = "200000", "200003", "200011"
-DELIVERED, UNDELIVERED, WAITING = "delivered", "undelivered", "waiting"  # states of a text
+# The delivery states of an SMS.
+DELIVERED, UNDELIVERED, WAITING = "delivered", "undelivered", "waiting"
 CALL_SECONDS = 30
-RECORD_SECONDS = CALL_SECONDS + 180  # Aliyun advises asking 3 to 5 minutes after a call has ended.
-RECEIPT_SECONDS = 10  # until the carrier reports on a text
+# The time until Aliyun can report a call's outcome. It advises asking 3 to 5 minutes after the call
+# has ended.
+RECORD_SECONDS = CALL_SECONDS + 180
+RECEIPT_SECONDS = 10  # The time until the carrier reports whether an SMS was delivered.
 RIGHTS = {"aliyun": {"dysms:SendSms", "dysms:QuerySendDetails", "dyvms:SingleCallByTts",
                      "dyvms:QueryCallDetailByCallId"},
           "tencent": {"sms:SendSms", "sms:PullSmsSendStatusByPhoneNumber", "vms:SendTtsVoice"}}
 NO_RIGHT = {"aliyun": "isp.RAM_PERMISSION_DENY", "tencent": "AuthFailure.UnauthorizedOperation"}
 DINGTALK_BLOCK_SECONDS = 600
 LONGEST_HANG_SECONDS = 60
-VARIABLE = r"\$?\{(\w+)\}"  # ${name} at Aliyun, and {1} at Tencent
+# Matches a variable in a message template: ${name} at Aliyun, and {1} at Tencent.
+VARIABLE = r"\$?\{(\w+)\}"
 FEISHU_MENTION = r'<at user_id="all">[^<]*</at> ?'
 
 
@@ -66,24 +72,26 @@ FEISHU_MENTION = r'<at user_id="all">[^<]*</at> ?'
 
 @dataclass
 class Refuse:
-    """The service's own refusal with this code."""
+    """A scripted response: the service refuses the message in its own format, with this error
+    code."""
     code: object
     status: int = 200
 
 
 @dataclass
 class Http:
-    """An HTTP answer of any kind. The message is not delivered."""
+    """A scripted response with any HTTP status, body and headers. The message is not delivered."""
     status: int
     body: bytes = b""
     headers: dict = field(default_factory=dict)
 
 
 ACCEPT = "accept"
-# With each of these the message is delivered, but the client cannot know that.
+# With each of the following scripted responses the message is delivered, but the client cannot know
+# that.
 HANG = "hang"          # no answer until the client gives up or the server closes
 DROP = "drop"          # the connection is closed without an answer
-NOT_HTTP = "not HTTP"  # bytes that are no HTTP
+NOT_HTTP = "not HTTP"  # The server replies with bytes that are not HTTP.
 GARBAGE = "garbage"    # HTTP 200 with a web page
 HUGE = "huge"          # HTTP 200 with a megabyte
 
@@ -97,10 +105,11 @@ class Message:
     data: dict = field(default_factory=dict)
     phone: str = ""     # texts and calls; without +86
     template: str = ""
-    variables: object = None  # a dict at Aliyun, and a list at Tencent
+    # The values of the template's variables: a dict at Aliyun, and a list at Tencent.
+    variables: object = None
     words: str = ""     # what the phone gets, if the template was registered
     state: str = ""     # how a call or text ends
-    mentions_all: bool = False  # robots
+    mentions_all: bool = False  # Only for chat robots: whether the message mentions everybody.
     at: float = 0       # time.monotonic() at its arrival
     clock: float = 0    # the server's now() at its arrival, in seconds
 
@@ -118,7 +127,7 @@ class Request:
 
 
 class Fault(Exception):
-    """The client broke a rule of the service. The first argument is the service's code."""
+    """The client broke a rule of the service. The first argument is the service's error code."""
 
 
 def demand(holds, code, rule):
@@ -131,7 +140,7 @@ def day_in_china(seconds):
 
 
 class Account:
-    """One robot, webhook or provider's account."""
+    """One simulated chat robot, webhook, or account at a provider of SMS and calls."""
 
     def __init__(self, server, kind, number, **settings):
         self.server, self.kind = server, kind
@@ -143,19 +152,28 @@ class Account:
             kind, f"SEC-of-{kind}-{number}")
         self.key_id, self.sign_name, self.keyword = f"KEYID{number}", "社区驿站", ""
         self.app_id, self.voice_app_id, self.region = "1400000001", "1400000002", "ap-guangzhou"
-        self.variable_max = 6 if kind == "tencent" else 35  # characters, in a text message
-        self.caller = ""  # Aliyun's dedicated number for calls; without one it is in shared mode
-        self.templates = {}  # While none is registered, any id is taken.
+        # The most characters that a variable may have in a text message.
+        self.variable_max = 6 if kind == "tencent" else 35
+        # The account's dedicated phone number for calls at Aliyun. Without one, calls use Aliyun's
+        # shared mode.
+        self.caller = ""
+        # The registered templates. While there are none, any template id is accepted.
+        self.templates = {}
         self.phone_limits = PHONE_LIMITS.get(kind, [])
-        self.call_states = {}  # by phone; a call to any other is HEARD
-        self.text_states = {}  # by phone; a text to any other is DELIVERED
+        # The outcome of calls, by phone number. A call to any other number is HEARD.
+        self.call_states = {}
+        # The outcome of SMS messages, by phone number. An SMS to any other number is DELIVERED.
+        self.text_states = {}
         self.record_seconds, self.receipt_seconds = RECORD_SECONDS, RECEIPT_SECONDS
-        self.rights = set(RIGHTS.get(kind, ()))  # of the key
-        self.usual = ACCEPT  # the answer when the script is empty
+        self.rights = set(RIGHTS.get(kind, ()))  # The permissions of the account's key.
+        self.usual = ACCEPT  # The response that is given when the test has scripted none.
         vars(self).update(settings)
-        self.tries, self.messages = [], []  # all well-formed requests; those that were delivered
-        self.limited = []  # the tries that were refused because of a limit for their phone
-        self.questions = []  # about the outcomes of calls and texts, also the refused ones
+        # `tries` has all well-formed requests, and `messages` has those that were delivered.
+        self.tries, self.messages = [], []
+        # The requests that were refused because their recipient's phone number had reached a limit.
+        self.limited = []
+        # The client's queries about the outcomes of calls and texts, including refused queries.
+        self.questions = []
         self._accepted = {}  # calls and texts, by the id that the provider gave them
         self._script, self._nonces, self._blocked_until = [], set(), 0
 
@@ -164,7 +182,8 @@ class Account:
             self._script += answers
 
     def register(self, template, way, wording):
-        """The provider's review. It raises ValueError for a wording that it does not approve."""
+        """Registers a template, and reviews it as the provider does. Raises ValueError for a
+        wording that the provider would not approve."""
         if self.kind == "aliyun" and way == "call" and not self.caller:
             if len(re.findall(VARIABLE, wording)) > 2:
                 raise ValueError(f"more than two variables in shared mode: {wording}")
@@ -190,7 +209,8 @@ class Account:
         message.words = re.sub(VARIABLE, lambda found: values[found[1]], wording)
 
     def wait_for(self, count, matches=lambda message: True, seconds=30, tries=False):
-        """Returns the matching messages, or tries, as soon as there are so many."""
+        """Waits until `count` matching messages have been delivered, and returns them. With
+        `tries`, undelivered attempts count too."""
         def found():
             return [m for m in (self.tries if tries else self.messages) if matches(m)]
         with self.server.changed:
@@ -343,7 +363,8 @@ class Account:
                        phone=phone[3:], template=body["TemplateId"], variables=variables)
 
     def _check_rate(self, message):
-        """Time that a test has skipped counts as time that has passed, as it does for the hub."""
+        """Enforces the service's rate limits. Time that a test has skipped counts as passed, as it
+        does for the hub."""
         now = message.at
         ages = [max(now - old.at, message.clock - old.clock) for old in self.tries]
         limits, code = RATES.get(self.kind, ([], 0))
@@ -355,10 +376,11 @@ class Account:
             demand(not is_over, code, f"more than {most} messages in {seconds} s")
 
     def _find_limit(self, message):
-        """Returns the code of a limit that the message's phone has reached, or None."""
+        """Returns the provider's error code if the recipient's phone number has reached one of its
+        limits, and otherwise None."""
         earlier = [message.clock - old.clock for old in self.messages
                    if (old.way, old.phone) == (message.way, message.phone)
-                   # Aliyun counts the texts of each template apart.
+                   # Aliyun applies its SMS limit to each template separately.
                    and (self.kind != "aliyun" or old.way == "call"
                         or old.template == message.template)]
         for way, seconds, most, code in self.phone_limits:
@@ -378,7 +400,8 @@ class Account:
         return self._http(NO_RIGHT[self.kind], "") if lacks else None
 
     def _report_call(self, question):
-        """Aliyun finds a call only some time after it has ended, under its own day and product."""
+        """Answers a query about a call's outcome. Like Aliyun, it finds the call only some time
+        after it has ended, and only if the query names the right day and product id."""
         call = self._accepted.get(question.id)
         if not (call and self.server.seconds() >= call.clock + self.record_seconds
                 and question.data["ProdId"] == "11000000300006"
@@ -389,7 +412,8 @@ class Account:
                                     "duration": 20 if call.state in CALL_STATES["heard"] else 0})}
 
     def _list_texts(self, phone):
-        """The id, the time and the present state of each text to the phone."""
+        """Returns the id, the time and the present delivery state of each SMS sent to this phone
+        number."""
         now = self.server.seconds()
         return [(serial, text.clock,
                  text.state if now >= text.clock + self.receipt_seconds else WAITING)
@@ -413,7 +437,8 @@ class Account:
         return Http(200, json.dumps(body).encode(), {"Content-Type": "application/json"})
 
     def _body(self, code, way):
-        """The service's answer with this code, or its acceptance if the code is None."""
+        """Returns the service's JSON response for this error code, or for success if `code` is
+        None."""
         if self.kind in ("wecom", "dingtalk"):
             return {"errcode": code or 0, "errmsg": "refused" if code else "ok"}
         if self.kind == "feishu":
@@ -421,7 +446,7 @@ class Account:
         if self.kind == "aliyun":
             return {"Code": code or "OK", "RequestId": "1",
                     "BizId" if way == "text" else "CallId": f"1^{len(self.messages)}"}
-        # Tencent reports what concerns one number in that number's status.
+        # Tencent reports an error about one phone number in that number's own status entry.
         if way == "text" and (code is None or "PhoneNumber" in code):
             return {"Response": {"SendStatusSet": [{"Code": code or "Ok",
                                                     "SerialNo": f"1^{len(self.messages)}"}]}}
@@ -436,7 +461,8 @@ class Account:
                     {"Content-Type": "application/json"})
 
     def answer(self, request):
-        """Returns an Http or one of the misbehaviours. The caller holds the server's lock."""
+        """Returns an Http answer, or a misbehaviour such as HANG or DROP. The caller holds the
+        server's lock."""
         try:
             message = getattr(self, "_read_" + self.kind)(request)
             if message.way == "question":

@@ -55,7 +55,9 @@ def sign_tencent(secret, service, timestamp, headers, body):
 
 
 def check_examples():
-    """The first two are computed from the makers' rules, and the others are published by them."""
+    """Checks the signing functions against known signatures. Those for DingTalk and Feishu were
+    computed by the providers' documented rules, and the others are the providers' published
+    examples."""
     assert (sign_dingtalk("this is secret", 1599360473000)
             == "hXZTWifRGHclNuZSKxoXc//sh51SWfVfRIhcdeKs63I=")
     assert sign_feishu("demo", 1599360473) == "l1N0gAcBjdwBvGm1xMjOF0XSyaLRpR7tuO5dHfhAYc8="

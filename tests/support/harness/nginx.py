@@ -21,7 +21,8 @@ def is_listening(port):
 
 
 def start_nginx(test, port, *edits):
-    """Starts it in front of the test's hub, and returns its certificate. An edit is (old, new)."""
+    """Starts nginx in front of the test's hub, and returns its certificate. Each edit of the
+    configuration is a pair (old, new)."""
     folder = pathlib.Path(test.stage.folder, "nginx")
     folder.mkdir()
     certificate = str(folder / "fullchain.pem")

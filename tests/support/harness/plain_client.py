@@ -26,7 +26,8 @@ def widen_content(folder):
 
 
 def register(rows):
-    """A CSV file with three residents behind each door of that estate."""
+    """Returns a CSV file of `rows` residents, three in each flat of the estate that widen_content
+    adds."""
     surnames, letters = "王李张刘陈杨黄赵吴周", "伟芳娜敏静丽强磊军洋勇艳杰娟涛明超秀霞平"
     lines = ["姓名,现住址,手机号码"]
     for i in range(rows):
@@ -42,8 +43,10 @@ class Form:
     action: str
     method: str
     has_file: bool
-    fields: dict = dataclasses.field(default_factory=dict)  # name: the values that the page offers
-    shown: dict = dataclasses.field(default_factory=dict)  # what it sends if nobody changes it
+    # Maps each field's name to the values that the page offers.
+    fields: dict = dataclasses.field(default_factory=dict)
+    # The values that the form sends if the user changes nothing.
+    shown: dict = dataclasses.field(default_factory=dict)
     typed: set = dataclasses.field(default_factory=set)
     buttons: list = dataclasses.field(default_factory=list)  # (name, value)
 
@@ -93,7 +96,8 @@ class Client:
         self.port, self.cookies, self.sent = port, {}, 0
 
     def send(self, method, target, body=None, kind="application/x-www-form-urlencoded"):
-        """One request. Each comes from another PC behind the proxy, so none is told to wait."""
+        """Sends one request. Each claims to come from another PC behind the proxy, so that no rate
+        limit applies."""
         self.sent += 1
         headers = {"Cookie": "; ".join("%s=%s" % one for one in self.cookies.items()),
                    "X-Forwarded-For": "pc-%d-%d" % (id(self), self.sent), "Content-Type": kind}
@@ -104,7 +108,7 @@ class Client:
                                "text/html" in answer.getheader("Content-Type", ""))
 
     def exchange(self, *request):
-        """Returns the answer and its body."""
+        """Sends one HTTP request, and returns the response and its body."""
         connection = http.client.HTTPConnection("127.0.0.1", self.port, timeout=PATIENCE_S)
         try:
             connection.request(*request)
@@ -124,7 +128,8 @@ class Client:
         return self.follow(page) if follows else page
 
     def submit(self, form, values):
-        """values: bytes or text by name. Returns the page that the answer leads to."""
+        """Submits the form with `values`, which maps field names to bytes or text. Returns the
+        resulting page, after any redirects."""
         if form.method == "GET":
             return self.get(form.action + "?" + urllib.parse.urlencode(values))
         if not form.has_file:
@@ -144,7 +149,8 @@ class Client:
         return self.submit(forms[0], {**{k: v[0] for k, v in forms[0].fields.items()}, **typed})
 
     def sign_in(self, hired):
-        """hired: what `yizhanctl staff add` printed."""
+        """Signs in with the badge code and PIN found in `hired`, the output of `yizhanctl staff
+        add`. Returns the first staff page."""
         self.cookies.clear()
         page = self.fill(self.get("/counter"), "badge", badge=re.search(r"YZB-\S+", hired)[0],
                          pin=re.search(r"^\s+(\d{6})$", hired, re.MULTILINE)[1])

@@ -17,9 +17,9 @@ def run(*command):
 
 
 class PlantedCrash:
-    """These functions of "hub" or "kiosk" begin with an illegal instruction. A Hub or Kiosk runs
-    the copy if it is given `inside`. Functions outside the program's own folder need their `layer`.
-    """
+    """A copy of the program "hub" or "kiosk" in which the given functions begin with an illegal
+    instruction. A Hub or Kiosk runs the copy if it is given this object's `inside`. For functions
+    outside the program's own source folder, `layer` names their library."""
 
     def __init__(self, stage, part, *functions, layer=None):
         program = Path(BIN, "yizhan-" + part)
@@ -45,8 +45,9 @@ class PlantedCrash:
                        "sh", "-c", 'ulimit -c 0; shift; exec "$0" "$@"', copy.parent / program.name]
 
     def read_source(self, report):
-        """Returns the source line that a developer is led to, and the few before it. An optimised
-        function may begin with its first statement, or with one of an inlined function."""
+        """Returns the source line that the crash report points to, and the few before it. Those are
+        included because, in optimised code, a function's address may map to its first statement, or
+        to one of an inlined function."""
         said = run(sys.executable, "-B", Path(ROOT, "assets/package/read_crash.py"), report,
                    self.original)
         file, line = re.findall(r" at .*/(src/.+?):(\d+)", said.split("\n  ")[1])[-1]

@@ -1,4 +1,5 @@
-"""The network between a hub and PostgreSQL on loopback, with a delay or a lost answer."""
+"""A loopback relay between a hub and PostgreSQL, which can add a delay or drop the server's
+response to a commit."""
 import contextlib
 import select
 import socket
@@ -19,7 +20,8 @@ class Relay:
         threading.Thread(target=self.accept, daemon=True).start()
 
     def lose_answer_to_commit_of(self, marker):
-        """The next transaction that sends these bytes is committed, and its client is cut off."""
+        """Lets the next transaction that sends the bytes `marker` commit, but disconnects its
+        client before the server's response arrives."""
         self.marker = marker
 
     def close(self):

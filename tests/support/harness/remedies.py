@@ -1,4 +1,5 @@
-"""Runs the commands of a remedy as they are printed. Only the words in capitals are filled in."""
+"""Runs the commands in a health warning's remedy as they are printed. Only the placeholders in
+capitals are filled in."""
 
 import re
 from pathlib import Path
@@ -6,12 +7,13 @@ from pathlib import Path
 from stage import ROOT
 
 PROGRAM = r"\b(?:yizhanctl|systemctl|journalctl|timedatectl|apt) "
-# These would change the machine on which the test runs.
+# These commands are not run, because they would change the machine on which the test runs.
 NOT_RUN = ("timedatectl set-ntp true", "apt clean")
 
 
 def find_commands(remedy):
-    """Only the Chinese text shows where a command ends. The English one must have the same."""
+    """Extracts the commands from the Chinese text, because only there is it clear where a command
+    ends. The English text must have the same commands."""
     commands = [found.strip() for found in re.findall(PROGRAM + "[ -:<-~]+", remedy["zh"])]
     assert len(re.findall(PROGRAM, remedy["en"])) == len(commands), remedy
     assert re.search(".*".join(re.escape(command) + r"(?! [A-Z-])" for command in commands),
@@ -20,7 +22,8 @@ def find_commands(remedy):
 
 
 def control_units(words, actions):
-    """Takes the place of systemd. `actions` has a function for each verb and service."""
+    """Simulates a systemctl or journalctl command with the arguments `words`. `actions` maps each
+    pair of a verb and a service to the function to run."""
     verb, *units = (word for word in words if word != "--now")
     for unit in units:
         file = unit if "." in unit else unit + ".service"

@@ -33,7 +33,7 @@ class RunningDemoTest(CheckoutTest):
         self.clocks = Clocks(str(self.folder / "clocks"), MORNING, wakes=False)
 
     def start_demo(self, *options, display="", **env):
-        """Returns when the kiosk has reached the hub."""
+        """Starts the demo, and waits until the kiosk has reached the hub."""
         self.launch(*options, display=display, **env)
         self.connect_kiosk()
 
@@ -79,7 +79,8 @@ class RunningDemoTest(CheckoutTest):
         self.wait_kiosk(lambda tree: tree.link == {"state": "online", "pending": 0}, "the sync")
 
     def request(self, method, path, body=None, headers=None):
-        """The status and body of the demo server's answer. By default the secret is sent."""
+        """Sends an HTTP request to the demo server, and returns the response's status and body.
+        Unless `headers` is given, the request carries the demo's secret."""
         with contextlib.closing(http.client.HTTPConnection("127.0.0.1", self.port,
                                                            timeout=PATIENCE_S)) as server:
             server.request(method, path, body,

@@ -11,9 +11,9 @@ from stage import PATIENCE_S
 
 
 def book_at_once(port, path, count, first_number=13800370000):
-    """Each phone opens the session's page, books a place and opens its ticket. All phones take each
-    of the first two steps together. Returns their three answers, and the seconds that each phone
-    has waited for the answer to its form."""
+    """Makes `count` phones each open the session's page, submit its booking form and open the
+    ticket. All phones take each of the first two steps at the same moment. Returns each phone's
+    three HTTP responses, and the seconds that it waited for the response to its form."""
     together = threading.Barrier(count, timeout=PATIENCE_S)
 
     def book(number):

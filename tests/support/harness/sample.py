@@ -1,4 +1,5 @@
-"""Sets up the demo's content and sample history on an end-to-end stage, by the stage's clock."""
+"""Sets up the demo's content and sample history in an end-to-end test's environment (a Stage),
+using that environment's simulated clock."""
 
 import json
 import os
@@ -31,7 +32,9 @@ def make_history(db, content, *options):
 
 
 def start_demo_hub(stage, *options):
-    """Returns the running hub and the handout. Anything that had to be left out is a failure."""
+    """Makes the sample history. Returns the running hub and the handout, which lists the badges,
+    cards and receipts for the demo's user to scan. The test fails if the history had to leave
+    anything out."""
     content = os.path.join(stage.folder, "content")
     hub = Hub(stage, content=content, counter=True)
     stage.hubs.append(hub)

@@ -1,4 +1,5 @@
-"""A printer on a pseudo-terminal that pauses with XOFF, and loses what it is sent meanwhile."""
+"""A fake printer on a pseudo-terminal. It pauses the sender with XOFF, and loses any bytes sent
+during the pause."""
 
 import os
 import select
@@ -14,8 +15,8 @@ PAUSE_S = 0.3
 
 
 class SerialPrinter:
-    """It pauses once, as the first job begins. Like a real one, it also sends XOFF while it has no
-    paper, and still answers DLE EOT."""
+    """The printer pauses once, as the first job begins. Like a real one, it also sends XOFF while
+    it has no paper, and still answers DLE EOT."""
 
     def __init__(self, state="ok"):
         self.state = state
@@ -45,8 +46,8 @@ class SerialPrinter:
         os.write(self._own, (XOFF if self.state == "out" else b"") + bytes([STATES[self.state][n]]))
 
     def _pause(self):
-        """A pseudo-terminal has no speed, so bytes that were written before the XOFF would already
-        be here. They are lost only if the line would not have stopped for it."""
+        """A pseudo-terminal has no speed, so bytes written before the XOFF arrive at once. They
+        count as lost only if the XOFF did not stop the line."""
         os.write(self._own, XOFF)
         self._is_over.wait(PAUSE_S)
         has_stopped = not select.select([], [self._line], [], 0)[1]

@@ -1,4 +1,5 @@
-"""Runs other people's servers on loopback for the extra tests. `./yizhan test` installs them."""
+"""Runs third-party servers on the loopback interface for the extra tests. `./yizhan test` installs
+them."""
 import os
 import shutil
 import signal

@@ -23,7 +23,8 @@ pcm.hw {
 
 
 class SoundCards:
-    """Takes each card's name and the sound that it repeats. The first card is the default."""
+    """`sounds` maps each simulated sound card's name to the sound that it repeats. The first card
+    is the default."""
 
     def __init__(self, folder, sounds):
         configuration = pathlib.Path(folder, "alsa.conf")

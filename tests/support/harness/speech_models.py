@@ -24,7 +24,8 @@ START_LIMIT_S = 180
 
 @contextlib.contextmanager
 def locked(name):
-    """Yields a path in the cache, which no other process prepares meanwhile."""
+    """Locks a path in the cache and yields it, so that no other process prepares it at the same
+    time."""
     CACHE.mkdir(parents=True, exist_ok=True)
     with open(CACHE / f'{name}.lock', 'w') as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)
@@ -32,7 +33,8 @@ def locked(name):
 
 
 def prepare_python():
-    """Returns a Python that has the server, numpy, pypinyin and Kokoro's phonemes."""
+    """Returns the interpreter of a cached virtual environment with the speech recognition server,
+    numpy, pypinyin and misaki, which makes phonemes for the Kokoro synthesiser."""
     lines = (RECOGNISER / 'requirements.txt').read_text().splitlines()
     packages = [line for line in lines if not line.startswith('#')] + ['misaki[zh]==0.9.4']
     with locked('python') as folder:
@@ -80,7 +82,8 @@ def run_worker(action, argument, jobs):
 
 
 def speak(texts, voices=VOICES):
-    """Returns a WAV file for each Chinese text: 16 kHz, 16 bits, mono. The voices take turns."""
+    """Returns a WAV file for each Chinese text: 16 kHz, 16 bits, mono. The voices are used in
+    rotation."""
     jobs = []
     for number, text in enumerate(texts):
         voice = voices[number % len(voices)]
@@ -92,7 +95,8 @@ def speak(texts, voices=VOICES):
 
 @contextlib.contextmanager
 def serve(path, size='base'):
-    """Runs the real server on a Unix socket, with a station's options, and yields its process."""
+    """Runs the real speech recognition server on a Unix socket, with the options that a station
+    uses, and yields its process."""
     command = [RECOGNISER / 'serve', prepare_python(), prepare_whisper(size), path]
     with tempfile.TemporaryDirectory() as scratch, tempfile.TemporaryFile() as log:
         server = subprocess.Popen(command, stdout=log, stderr=log,
@@ -127,7 +131,7 @@ def transcribe(waves, size='small'):
 
 
 def transcribe_by_server(waves, size='base'):
-    """Returns the real server's text for each WAV file."""
+    """Returns the transcript of each WAV file, as made by the real speech recognition server."""
     settings = [(RECOGNISER / name).read_text('utf-8') for name in ('serve', 'requirements.txt')]
     results, missing = list_transcripts(waves, size + ''.join(settings))
     if missing:

@@ -1,4 +1,5 @@
-"""A real hub with the example content, which takes bookings and claims from phones."""
+"""A base for tests with a real hub and the example content, in which residents' phones can make
+bookings and offer to fulfil wishes on the public board."""
 
 import pathlib
 import shutil
@@ -9,14 +10,15 @@ from stage import SMALL_SERIES, StageTest
 
 ROOT = pathlib.Path(__file__).resolve().parents[3]
 MARKUP = '"><x-mark>'
-# The stage's clock begins on 12 January.
+# The path of the test event's session tomorrow. The simulated clock begins on 12 January.
 TOMORROW = "/S/demo/activities/small.2027-01-13"
 
 
 class StationTest(StageTest):
     def begin(self, capacity, kiosk_places=0, contact="{phone: optional, name: surname}",
               station="", phones="on", turn_minutes=0, question=""):
-        """`station` has further keys of the station, one on a line."""
+        """Sets up the example content with one small bookable event, for a real hub. `station`
+        holds further YAML lines for station.yaml."""
         self.content = pathlib.Path(self.stage.folder, "content")
         shutil.copytree(ROOT / "kiosk-config", self.content)
         plain_client.widen_content(self.content)
@@ -39,7 +41,8 @@ class StationTest(StageTest):
         return staff
 
     def post_wish(self, staff):
-        """Puts the wall's first phrase on it, and returns the path of its page."""
+        """Posts a wish with the wish wall's first preset phrase, and returns the path of the
+        posting's page."""
         page = staff.get("/counter/ledger/walls/wish-wall/new/words/1")
         staff.fill(page, "f.phrase", part="posting.save", **{"f.phrase": "1"})
         return "/S/demo/walls/wish-wall/" + self.hub.rows("SELECT id FROM posting")[0]["id"]

@@ -26,14 +26,15 @@ WEEKDAYS = ("mon", "tue", "wed", "thu", "fri", "sat", "sun")
 
 @dataclasses.dataclass(frozen=True)
 class Answers:
-    """Each step has the fields that the manager changes, without "f.". None removes a tick."""
+    """The answers to the setup wizard. Each step lists the fields that the manager changes, without
+    the prefix "f.". None unticks a box."""
 
     kind: str
     station: dict
     hours: dict
     programmes: dict
     staffed: dict  # the staffed hours that result, by weekday
-    day_off: int  # a day of January 2027
+    day_off: int  # A day of January 2027 on which the station is not staffed.
 
     @property
     def moments(self):
@@ -75,7 +76,8 @@ ALL = (CENTRE, REST_STOP, POINT)
 
 
 def answer_wizard(client, answers):
-    """The client is signed in as a manager of all stations. Returns the new station's id."""
+    """Fills in the setup wizard, and returns the new station's id. The client must be signed in as
+    a manager of all stations."""
     page = client.get("/counter/setup")
     for step in ({"kind": answers.kind, **answers.station}, answers.hours, answers.programmes):
         form, = (form for form in page.forms if ("move", "next") in form.buttons)
@@ -90,7 +92,7 @@ def answer_wizard(client, answers):
 @dataclasses.dataclass
 class Station:
     hub: Hub
-    manager: str  # what yizhanctl printed, for Client.sign_in
+    manager: str  # The output of yizhanctl when it added the manager, for Client.sign_in.
     client: Client = None
     id: str = None
 

@@ -1,4 +1,4 @@
-"""The real network helper in front of a stand-in for nmcli. It touches no real network."""
+"""Runs the real network helper against a fake nmcli, so that no real network is touched."""
 
 import os
 import pathlib
@@ -13,7 +13,8 @@ DEVICES = "eth0:ethernet:unmanaged:\nwlan0:wifi:STATE:UUID\np2p-dev-wlan0:wifi-p
 
 
 class Wifi:
-    """A router is (name in bytes, signal, security, the profile's line that it accepts)."""
+    """Each of `routers` is a tuple: the network's name in bytes, its signal strength, its security
+    type, and the line that a connection profile must have for the router to accept it."""
 
     def __init__(self, *routers):
         self.temporary = tempfile.TemporaryDirectory()
@@ -41,7 +42,8 @@ class Wifi:
         return done.stdout
 
     def listen(self):
-        """Serves a socket as systemd would, and returns the kiosk's environment."""
+        """Serves the network helper on a Unix socket, as systemd would. Returns the environment
+        variable that tells a kiosk that socket."""
         wifi = self
 
         class Handler(socketserver.StreamRequestHandler):

@@ -20,7 +20,9 @@ constexpr int STEPS_A_ROW = 40;
 
 struct tour_recording {
     struct world *world;
-    json_t *statements; /* {SQL: {SQL with its values: true}} */
+    /* Maps each SQL statement to an object whose keys are that statement with its parameters filled
+     * in. */
+    json_t *statements;
 };
 
 instant drawing_find_start(void)
@@ -43,7 +45,8 @@ static void note_statement(void *ctx, const char *sql, const char *expanded)
     }
 }
 
-/* The player opens the world, so the recording begins with the tour's first picture. */
+/* Starts recording SQL statements at the tour's first picture. That cannot happen earlier, because
+ * the tour's player opens the database. */
 static void begin_recording(void *ctx, [[maybe_unused]] const struct draw_list *list,
                             [[maybe_unused]] const char *name)
 {
@@ -61,7 +64,8 @@ static void check_statement(struct life *const lives[HISTORIES], const char *sql
             most[history] = n > most[history] ? n : most[history];
         }
     }
-    /* The board of concerns ends at CONCERNS_COUNTED rows, which the usual history lacks. */
+    /* The cost of the query for the public list of requests (concerns) may grow until it stops at
+     * CONCERNS_COUNTED rows, which the shorter history does not reach. */
     bool is_limited = strstr(sql, "FROM concern c") != nullptr &&
                       strstr(sql, "LIMIT ?3") != nullptr &&
                       most[HISTORY_TENFOLD] <= (int64_t)STEPS_A_ROW * CONCERNS_COUNTED;

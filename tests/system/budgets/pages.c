@@ -11,12 +11,15 @@
 
 static const struct budgeted_page {
     const char *path;
-    const char *last_step; /* NULL, or a statement that selects it */
+    /* An SQL statement that selects the last segment of the path, or NULL. */
+    const char *last_step;
     bool may_grow;
-    bool follows_change; /* A change comes between the two openings, so nothing is remembered. */
+    /* Whether the data changes between the page's two openings, so that no cache helps. */
+    bool follows_change;
 } pages[] = {
     {.path = "/"},
-    {.path = "/requests", .may_grow = true}, /* It counts up to REQUEST_COUNT_MAX settled ones. */
+    /* This page counts up to REQUEST_COUNT_MAX settled requests. */
+    {.path = "/requests", .may_grow = true},
     {.path = "/matter/",
      .last_step = "SELECT ticket FROM request WHERE kiosk LIKE 'demo-%' ORDER BY op DESC LIMIT 1"},
     {.path = "/new"},
@@ -28,7 +31,8 @@ static const struct budgeted_page {
     {.path = "/resident/",
      .last_step = "SELECT id FROM resident WHERE station = 'demo' ORDER BY op DESC LIMIT 1"},
     {.path = "/ledger/care"},
-    {.path = "/figures", .may_grow = true}, /* The report has the year to date. */
+    /* This page's figures cover the year to date, so its cost grows with the history. */
+    {.path = "/figures", .may_grow = true},
     {.path = "/figures/use"},
     {.path = "/ledger/figures/2026-11/in/contest"},
     {.path = "/ledger/figures/2026-11/grid/g1"},
@@ -41,7 +45,8 @@ static const struct budgeted_page {
 };
 static_assert(sizeof pages / sizeof pages[0] < COSTS_MAX, "the kiosk's page needs a place too");
 
-/* The first opening may record the look or fill a cache, so the second one counts. */
+/* Opens the page twice, and returns the SQLite steps of the second time. The first opening may log
+ * the access or fill a cache. */
 static struct steps count_page(struct browser *browser, struct store *store,
                                const struct budgeted_page *page)
 {

@@ -9,14 +9,17 @@ enum history { HISTORY_USUAL, HISTORY_TENFOLD, HISTORIES };
 
 struct steps {
     int64_t all, most;
-    char costliest[400]; /* the beginning of the statement that took `most` */
+    /* The beginning of the SQL statement that took the most steps. `most` is their number. */
+    char costliest[400];
 };
 
-/* Returns the steps of the store's statements since the previous call. */
+/* Returns the SQLite virtual machine steps that the store's statements have taken since the
+ * previous call. */
 struct steps steps_collect(struct store *store);
 /* Runs a statement without parameters to its last row, and returns its steps. */
 int64_t steps_run(struct store *store, const char *sql);
-/* Whether the two counts differ by more than two days at one station do by chance. */
+/* Returns whether the SQLite step count with the tenfold history exceeds that with the usual one by
+ * more than the random variation between two days at one station. */
 bool steps_have_grown(int64_t usual, int64_t tenfold);
 
 #endif

@@ -23,9 +23,10 @@ constexpr int BACKLOG_DAYS = 14;
 constexpr int CARE_FILES = 4;
 constexpr int MARGIN_PERCENT = 25;
 
-/* A life leaves some alarms, requests and care files open for ever, and rings nobody. These are
- * work and no history, so both stations keep about as many. The care files with the most entries
- * stay. */
+/* Closes the backlog that the simulation leaves from before the time `before`: alarms, requests and
+ * care files that stay open for ever, and people who are never phoned. These are pending work
+ * rather than history, so the short and the long history should keep about as many. The care files
+ * with the most entries stay open. */
 static void close_backlog(struct db *db, instant before)
 {
     db_run(db, "UPDATE alarm SET closed_at = due_at WHERE closed_at = 0 AND raised_at < ?1", "i",
@@ -71,7 +72,8 @@ static void check_budget(const json_t *budgets, enum history history, const stru
     }
 }
 
-/* Each rise stays within the margin, so only this shows how they add up. */
+/* Prints how far a page's cost has risen above its lowest in any release. Each release's rise stays
+ * within MARGIN_PERCENT, so only this output shows how the rises add up. */
 static void print_drift(json_t *releases, enum history history, const struct cost *cost)
 {
     const char *version = nullptr, *best_version = nullptr;

@@ -1,7 +1,7 @@
 add_test(NAME demo_page
   COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_page.py
   WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR})
-# With the optimised programs, as `./yizhan run` starts them.
+# This test uses the optimised programs, as `./yizhan run` does.
 set_tests_properties(demo_page PROPERTIES ENVIRONMENT "YIZHAN_BIN=${YIZHAN_OPTIMISED}")
 yizhan_long_tests(demo_page)
 yizhan_test_seconds(60 demo_page)

@@ -34,7 +34,8 @@ class Store:
                            cwd=ROOT, check=True)
 
     def _build_base(self):
-        """Debian's official image is of the same variant."""
+        """Builds a base image of Debian's variant minbase, which Debian's official image uses
+        too."""
         container = self.ask("from", "scratch")
         root = pathlib.Path(self.ask("mount", container))
         subprocess.run(["mmdebstrap", "--mode=root", "--variant=minbase",

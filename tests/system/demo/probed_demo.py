@@ -22,7 +22,8 @@ class ProbedDemoTest(DemoBrowserTest):
         return process
 
     def add_probes(self, shared, build):
-        """The demo must see the folder `shared` as /mnt. Returns the environment that it needs."""
+        """Prepares the folder `shared`, which the demo must see as /mnt. Returns the environment
+        that the demo needs."""
         shared.mkdir(exist_ok=True)
         shared.chmod(0o777)
         shutil.copy(os.path.join(BIN, "soak-clocks.so"), shared)
@@ -33,7 +34,8 @@ class ProbedDemoTest(DemoBrowserTest):
         kiosk.rename(kiosk.with_suffix(".real"))
         self.addCleanup(kiosk.with_suffix(".real").rename, kiosk)
         kiosk.write_text('#!/bin/sh\nexec "$0.real" --inspect /mnt/inspect "$@"\n')
-        shutil.copystat(kiosk.with_suffix(".real"), kiosk)  # Otherwise ninja would link it again.
+        # The original's timestamps are copied, or ninja would link the kiosk again.
+        shutil.copystat(kiosk.with_suffix(".real"), kiosk)
         return preloading("/mnt", "/mnt/clocks")
 
     def book_and_print(self, demo):

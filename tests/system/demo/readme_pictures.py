@@ -19,11 +19,13 @@ from stage import PATIENCE_S, ROOT, StageTest
 
 README = pathlib.Path(ROOT, "assets/pictures")
 MANUAL = pathlib.Path(ROOT, "assets/manual/pictures")
-PHONE = (390, 694)  # as upright as the kiosk, beside which the README shows it
+# The phone's window size. It has the same aspect ratio as the kiosk, beside which the README shows
+# it.
+PHONE = (390, 694)
 ENGLISH = ("--lang", "en")
 REPORT = ("place.street", "place.wutong-road", "place.station", "field.what.flickers")
 FRAME = ("-bordercolor", "#999", "-border", "1")
-# The surname 林, on a pad whose sides go from 0 to 1000.
+# The strokes of the surname 林, on a handwriting pad whose sides go from 0 to 1000.
 SURNAME = [[(70, 330), (430, 290)], [(260, 100), (250, 890)],
            [(245, 330), (180, 510), (60, 660)], [(290, 430), (400, 560)],
            [(490, 320), (920, 280)], [(690, 80), (685, 910)],
@@ -40,17 +42,19 @@ def store(folder, name, *arguments):
 
 
 def find_haircut(tree):
-    """Returns the last of the days that the screen offers, so that it is not today."""
+    """Returns the id of the last haircut session that the screen offers, so that it is not
+    today's."""
     return tree.ids("session.haircut-")[-1]
 
 
 class KioskPictures(StageTest):
-    begins = datetime.datetime(2026, 11, 3, 14, 30, tzinfo=BEIJING)  # a Tuesday in term
+    # This is a Tuesday in the school term.
+    begins = datetime.datetime(2026, 11, 3, 14, 30, tzinfo=BEIJING)
     wakes = True
     shots = 0
 
     def shoot(self, *taps):
-        """Returns the file with the screen that the taps lead to."""
+        """Taps these controls, takes a screenshot, and returns its file's path."""
         for what in taps:
             self.kiosk.tap(what)
         self.kiosk.settled()
@@ -60,7 +64,8 @@ class KioskPictures(StageTest):
         return shot
 
     def store_screens(self, name, *shots):
-        """Puts the screens side by side, and ends the visit."""
+        """Stores the screenshots side by side as one picture of the manual, and ends the kiosk's
+        visit."""
         store(MANUAL, name, *shots, "-resize", "x640", *FRAME, "-bordercolor", "white",
               "-border", "6", "+append")
         self.kiosk.end_visit()
@@ -102,7 +107,7 @@ class KioskPictures(StageTest):
         self.store_screens("accessibility", large, contrast, self.shoot())
 
     def take_the_idle_screen(self):
-        """The idle screen follows a visit that was abandoned."""
+        """Takes the picture of the idle screen, which appears after a visit has been abandoned."""
         kiosk = self.kiosk
         kiosk.tap("menu.book")
         self.stage.clocks.pass_s(150)
@@ -123,7 +128,9 @@ class KioskPictures(StageTest):
         self.take_the_errands()
         self.take_the_events()
         self.take_the_booking()
-        self.take_the_aids()  # It comes first, because the form would offer to join the report.
+        # These pictures are taken before the report is filed, because the form would otherwise
+        # offer to join that report.
+        self.take_the_aids()
         self.take_the_report()
         self.store_screens("riders", self.shoot("visitor.rider"))
         self.store_screens("emergency", self.shoot("nav.sos"))
@@ -133,19 +140,22 @@ class KioskPictures(StageTest):
 class DemoPictures(DemoBrowserTest):
     def take(self, folder, name, *changes):
         self.browser.mouse("mouseMoved", 0, 0)
-        # The kiosk's screen reaches the page with a delay, and a slip slides out of the printer.
+        # Waits 3 s, because the kiosk's screen reaches the page with a delay, and a printed slip
+        # slides out in an animation.
         self.browser.run("new Promise(done => setTimeout(done, 3000))")
         self.browser.screenshot(self.folder / "shot.png")
         store(folder, name, self.folder / "shot.png", *changes)
 
     def turn_the_sound_on(self):
-        """Returns whether the page has stopped asking for the click that this takes."""
+        """Clicks the page to turn its sound on. Returns whether the page has stopped asking for
+        that click."""
         self.browser.click("h1")
         self.browser.run("new Promise(done => setTimeout(done, 2000))")
         return self.browser.value("document.getElementById('silence').hidden")
 
     def take_the_page(self):
-        """The kiosk is back on its home screen, and the printer has a haircut's receipt."""
+        """Books a haircut, and takes the picture of the demo page with the kiosk back on its home
+        screen and the receipt in the printer."""
         self.tap("menu.haircut")
         self.tap(find_haircut(self.wait_kiosk(lambda tree: tree.ids("session."), "the days")))
         times = self.wait_kiosk(lambda tree: tree.ids("turn."), "the times").ids("turn.")

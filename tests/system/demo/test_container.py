@@ -42,7 +42,8 @@ class ContainerTest(ProbedDemoTest):
         self.run_folder = self.build / "run"
 
     def make_networks(self):
-        """Leaves this machine's network. Returns a command that enters the container's."""
+        """Moves the test into a network namespace of its own. Returns a command prefix that enters
+        the container's namespace."""
         self.assertEqual(ctypes.CDLL(None).unshare(CLONE_NEWNET), 0)
         holder = self.spawn("unshare", "--net", "sh", "-c", "echo made && exec sleep 1800")
         self.assertEqual(holder.stdout.readline(), "made\n")
@@ -70,7 +71,7 @@ class ContainerTest(ProbedDemoTest):
                           "--", *self.config["Entrypoint"])
         self.book_and_print(demo)
 
-        # Only the page is open to the network, and it keeps its guards.
+        # Only the demo page listens on the network, and its access checks still apply.
         listener, = (line for line in run(*enter, "ss", "-Hltnp").splitlines()
                      if not line.split()[3].startswith("127.0.0.1:"))
         self.assertEqual(listener.split()[3], "0.0.0.0:%d" % self.port)
@@ -79,7 +80,8 @@ class ContainerTest(ProbedDemoTest):
             self.assertEqual(self.request("GET", "/api/state", headers=headers)[0], status)
         self.assertNotEqual((self.run_folder / "hub.db").stat().st_uid, 0)
 
-        os.kill(int(re.search(r"pid=(\d+)", listener)[1]), signal.SIGTERM)  # as `docker stop` does
+        # Sends SIGTERM to the demo, as `docker stop` does.
+        os.kill(int(re.search(r"pid=(\d+)", listener)[1]), signal.SIGTERM)
         self.assertEqual(demo.wait(PATIENCE_S), 0)
 
 

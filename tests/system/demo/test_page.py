@@ -17,16 +17,18 @@ from sampling import IS_SAMPLE
 SIZES = {"laptop": LAPTOP, "large": (2560, 1440), "tablet": (960, 900), "phone": (390, 844)}
 # The English test begins on a Saturday night that is the first day of the Spring Festival.
 HOLIDAY_NIGHT = datetime.datetime(2027, 2, 13, 2, 30, tzinfo=BEIJING)
-# The test's own words in each language: the day of a water cut, and what the kiosk says of it.
+# For each language: the day of a water cut as the test types it, and the text that the kiosk must
+# then show.
 TOMORROW = {"zh": "明天", "en": "tomorrow"}
 WATER_CUT = {"zh": "8:00–16:00 3号楼停水", "en": "8:00–16:00: building 3"}
 NEW_NAME = "借房间"
-PAGES_MAX = 10  # of the list of events
+PAGES_MAX = 10  # The most pages that the kiosk's list of events is searched through.
 PHONE = "document.querySelector('dialog iframe')?.contentDocument"
 TOO_WIDE = """[...document.querySelectorAll(
     "html, .column, .card, .tray, .groups, .messages, button")]
     .filter(box => box.scrollWidth > box.clientWidth + 1).map(box => box.innerText)"""
-# Marks the first visible control with this label. A count may follow the label, as in "Review (1)".
+# JavaScript that sets the attribute data-named on the first visible control with a given label. A
+# count may follow the label, as in "Review (1)".
 MARK = """(label => {
     document.querySelector("[data-named]")?.removeAttribute("data-named");
     const control = [...document.querySelectorAll("a, button, label")].find(one =>
@@ -51,7 +53,8 @@ class PageTest(DemoBrowserTest):
     # ---- the page's devices ----
 
     def open_staff_page(self, link):
-        """Whoever signs in, the staff web page has one tab. Returns it."""
+        """Clicks `link` to open the staff web page, and returns its browser tab. The same tab is
+        reused whichever staff member signs in."""
         for tab in set(self.browser.tabs()) - {self.demo_tab}:
             self.browser.use_tab(tab)
             self.browser.value("window.isOld = true")
@@ -65,7 +68,8 @@ class PageTest(DemoBrowserTest):
         return tab
 
     def begin_visit(self):
-        """Leads to the home screen, whatever the kiosk has done while the user was elsewhere."""
+        """Brings the kiosk to its home screen, whatever it has done while the user was
+        elsewhere."""
         tree = self.wait_kiosk(lambda tree: True, "a settled screen")
         if tree.screen == "attract":
             self.tap("attract.start")
@@ -78,7 +82,8 @@ class PageTest(DemoBrowserTest):
     # ---- the guide's words ----
 
     def read_guide(self):
-        """Returns the labels of each step. A step below takes exactly those as its arguments."""
+        """Returns the button labels that each step of the demo page's guide names. Each method
+        below that performs a step takes exactly those labels as its arguments."""
         self.lang = self.tree.lang
         return self.browser.value("""[...document.querySelectorAll(".steps li")].map(
             step => [...step.querySelectorAll("b")].map(label => label.innerText))""")
@@ -100,21 +105,23 @@ class PageTest(DemoBrowserTest):
             "document.querySelectorAll('#%s button.paper img').length" % tray)
 
     def submit_and_read(self):
-        """Returns the code on the screen, which the new receipt must have too."""
+        """Submits the form, and checks that the printed receipt has the same QR code as the screen.
+        Returns that code's text."""
         before = self.count_slips()
         code = self.submit()
         self.assertEqual(self.read_slip("receipts", before + 1), code)
         return code
 
     def check_nothing_is_left(self):
-        """The next step can begin, also if the idle screen has come meanwhile."""
+        """Checks that the guide's next step can begin: the kiosk is connected and synced, no dialog
+        is open, and the kiosk shows its home or idle screen."""
         self.browser.use_tab(self.demo_tab)
         self.browser.wait_for("#network[data-link=connected]")
         self.assertIsNone(self.browser.value("document.querySelector('dialog')"))
         self.wait_synced()
         self.assertIn(self.tree.screen, ("home", "attract"))
 
-    # ---- the five things ----
+    # ---- the guide's five tasks ----
 
     def wait_for_the_idle_screen(self):
         """A newcomer reads the page first, and then finds the station's scene on the kiosk. The
@@ -124,7 +131,8 @@ class PageTest(DemoBrowserTest):
         self.keep_picture("idle")
 
     def look_up_an_errand(self, guide, print_page, finish):
-        """Only the shipped guide has the identity card."""
+        """The entry about identity cards exists only in the shipped errand guide, so finding it
+        shows that the demo has that guide."""
         self.tap_label(guide)
         self.tap("topic.residence", "item.id-card")
         self.tap_label(print_page)
@@ -157,7 +165,8 @@ class PageTest(DemoBrowserTest):
         self.assertEqual(self.rows(state, ticket), [("booked",)])
 
     def book(self, haircut, finish):
-        """Takes the last time on the next day with haircuts. Returns the receipt's code."""
+        """Books the last time slot on the next day with haircuts. Returns the text of the receipt's
+        QR code."""
         self.tap_label(haircut)
         today = self.clocks.now().astimezone(BEIJING).date().isoformat()
         tree = self.wait_kiosk(lambda tree: tree.ids("session.haircut-"), "the days")
@@ -237,7 +246,8 @@ class PageTest(DemoBrowserTest):
         self.wait_kiosk(lambda tree: "灯泡换好了" in tree.text(), "what staff have done")
 
     def post_notice(self, staff_page, post, water, publish):
-        """Returns the tab of the staff web page."""
+        """Posts a notice of a water cut on the staff web page, and returns that page's browser
+        tab."""
         tab = self.open_staff_page(self.find_label(staff_page))
         self.follow_label(post)
         self.browser.click(self.find_label(water))
@@ -255,7 +265,8 @@ class PageTest(DemoBrowserTest):
         return tab
 
     def follow_the_guide(self):
-        """Returns the tab of the staff web page."""
+        """Performs the five tasks of the demo page's guide, and returns the browser tab of the
+        staff web page."""
         errand, offline, haircut, problem, posting = self.read_guide()
         self.look_up_an_errand(*errand)
         self.check_nothing_is_left()
@@ -355,7 +366,8 @@ class PageTest(DemoBrowserTest):
                               ".some(message => message.innerText.includes('%s'))" % (way, words))
 
     def take_by_link(self):
-        """Returns the name of the member who has taken it."""
+        """Takes charge of the alarm by the link on the simulated phone. Returns the name of the
+        staff member who has taken it."""
         self.browser.click("#phone .alarm-link")
         self.browser.wait(PHONE + "?.querySelector('input[name=member]')")
         self.keep_picture("alarm-link")
@@ -380,11 +392,12 @@ class PageTest(DemoBrowserTest):
         self.browser.wait("document.querySelector('[data-link=drill].good')?.innerText"
                           ".includes('%s接了')" % name)
         self.browser.use_tab(self.demo_tab)
-        # The hub leaves a pause between two calls to one phone.
+        # The clock is advanced, because the hub leaves a pause between two calls to one phone.
         self.clocks.set(self.clocks.now() + datetime.timedelta(seconds=70))
 
     def take_an_alarm(self):
-        """The phone gets the post, the call and the text, and the post's link takes the alarm."""
+        """Raises an alarm. The simulated phone gets a group chat message, a call and an SMS, and
+        the link in the chat message is used to take charge of the alarm."""
         self.begin_visit()
         self.tap("nav.sos", "sos.call")
         self.wait_for_messages("紧急求助")
@@ -414,7 +427,8 @@ class PageTest(DemoBrowserTest):
             self.browser.click("#lang")
 
     def check_other_language(self):
-        """The guide says how to switch the kiosk, and a reload and a new tab keep the choice."""
+        """Checks switching the demo page's language. The page then says how to switch the kiosk's
+        language too, and a reload and a new tab keep the choice."""
         note = "document.getElementById('kiosk-lang')?.innerText"
         self.assertIsNone(self.browser.value(note))
         self.browser.click("#lang")
@@ -443,7 +457,8 @@ class PageTest(DemoBrowserTest):
         return self.browser.value("document.querySelector('main').innerText")
 
     def check_first_impression(self):
-        """Both warnings are true: the demo's backup and its code stay on this machine."""
+        """Checks that the demo's staff pages report no faults, apart from two warnings that are
+        true: nobody has checked the recovery code, and no backup is on another machine."""
         self.open_staff_page("#staff-page")
         warnings = self.browser.value("""[...document.querySelectorAll("#health li")].map(
             row => row.textContent)""")

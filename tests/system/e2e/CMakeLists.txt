@@ -1,4 +1,4 @@
-# The real programs on real input.
+# These tests run the real programs with real input events.
 function(add_e2e_command name file)
   add_test(NAME e2e_${name}
     COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_${file}.py ${ARGN}
@@ -7,7 +7,7 @@ function(add_e2e_command name file)
     ENVIRONMENT "YIZHAN_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
 endfunction()
 
-# One journey with sanitizers for each kind of user.
+# One scenario for each kind of user runs with the sanitized programs.
 add_e2e_command(journey_resident booking BookingTest.test_one_booking)
 add_e2e_command(journey_rider riders RidersTest.test_first_and_second_visit)
 add_e2e_command(journey_staff staff StaffTest.test_with_a_network)
@@ -97,17 +97,20 @@ yizhan_extra_tests(e2e_line e2e_line_long)
 yizhan_test_seconds(300 e2e_line_long)
 yizhan_test_seconds(80 e2e_line e2e_day e2e_desk e2e_programs e2e_route e2e_staff)
 
-# These reach code for devices, the network or bad input, so they always have the sanitizers.
+# These tests reach code for devices, the network or bad input, so they always use the sanitized
+# programs.
 foreach(name devices home link monkey note programs remote_help speech update_download
     voice)
   set_tests_properties(e2e_${name} PROPERTIES
     ENVIRONMENT "YIZHAN_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
 endforeach()
 
-# In CI, the test `monkey` gives random input.
+# e2e_monkey is labelled `extra`, which leaves it out of the usual long run, because the test
+# `monkey` already gives random input in CI.
 yizhan_extra_tests(e2e_monkey)
 
-# In CI, the features' own tests, the screens' scripts and test_line have these subjects.
+# These tests are labelled `extra`, which leaves them out of the usual long run, because the
+# features' own tests, the screens' scripts and test_line cover the same subjects in CI.
 yizhan_extra_tests(e2e_afternoon_requests e2e_boxes_long e2e_check_in e2e_day e2e_missed_words
   e2e_offers e2e_plan e2e_rebook e2e_riders e2e_search e2e_session_off e2e_two_stations
   e2e_desk e2e_reststop)

@@ -74,14 +74,15 @@ class AlarmTest(StageTest):
         return self.robot.wait_for(1, lambda message: words in message.text, PATIENCE_S)[0]
 
     def press_sos(self):
-        """Returns when the finger came down."""
+        """Presses the emergency button, and returns the time at which the touch began."""
         button = self.kiosk.tap("nav.sos").node("sos.call")
         pressed = time.monotonic()
         self.kiosk.display.hand.tap(*button.centre)
         return pressed
 
     def open_link(self, post, **form):
-        """The test's hub stands where the public address would lead."""
+        """Opens the link in the chat message at the test's hub, instead of at the public address
+        that it names."""
         path = re.search(re.escape(PUBLIC_URL) + r"(/\S+)$", post.text, re.IGNORECASE)[1]
         body = urllib.parse.urlencode(form).encode() if form else None
         with urllib.request.urlopen(self.hub.url + path, body, PATIENCE_S) as answer:
@@ -112,7 +113,8 @@ class AlarmTest(StageTest):
         report("link to the kiosk's 'coming'", time.monotonic() - taken)
         self.assertIn("刘姐", self.wait_post("有人接了").text)
 
-        # Nobody signs in to confirm it.
+        # Ten minutes pass, and no staff member signs in to confirm having taken the alarm by its
+        # link.
         self.stage.clocks.pass_s(10 * 60)
         self.wait_post("一直没有登录确认")
         self.kiosk.wait(lambda tree: "马上来" not in tree.text(), "the promise to be taken back")
@@ -134,7 +136,8 @@ class AlarmTest(StageTest):
         self.hub.stop()
         self.kiosk.wait(lambda tree: tree.link["state"] == "offline", "the link to be down")
         last = self.hub.rows("SELECT max(n) AS n FROM op")[0]["n"]
-        self.kiosk.tap("nav.call")  # This and its withdrawal are queued before the alarm.
+        # This call for staff and its withdrawal are queued before the alarm.
+        self.kiosk.tap("nav.call")
         self.kiosk.end_visit()
         self.press_sos()
         self.assertNotIn("已通知", self.wait_text("没有网络").text())

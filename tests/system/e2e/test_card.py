@@ -1,4 +1,5 @@
-"""The station card on a real kiosk and hub: the touches that it saves, and what stays private."""
+"""Tests the card on which a resident saves her details, on a real kiosk and hub: the taps that it
+saves, and what stays private."""
 
 import glob
 import json
@@ -19,7 +20,8 @@ CHILDREN = ("visitor.family", "menu.after-school")
 
 class CardTest(AfternoonTest):
     def opened(self):
-        """The grid and the envelope of every ticket, as the hub can read them."""
+        """Returns each ticket's personal data, decrypted at the hub, together with its area
+        (grid)."""
         self.kiosk.wait_handed_over()
         log = OpLog(self.hub, None)
         rows = self.hub.rows("SELECT hex(e.box) AS box, r.grid FROM ticket t JOIN envelope e ON"
@@ -44,7 +46,9 @@ class CardTest(AfternoonTest):
         self.touches = 0
 
     def errand(self, name, most, *way):
-        """Does it after a scan, as a finder could, and returns what staff can read of it."""
+        """Scans the card, taps the controls `way` and submits the form, in at most `most` taps. No
+        screen may reveal the card's details, because a stranger could have found it. Returns the
+        new ticket's decrypted personal data."""
         self.come()
         seen = self.kiosk.settled().text() + "".join(self.touch(step).text() for step in way)
         self.assertIn("用卡上的", seen)
@@ -120,7 +124,9 @@ class CardTest(AfternoonTest):
         self.check_restores(copy)
 
     def check_a_finder_cannot_collect(self):
-        """He types his own name, scans the card, and leaves the children to it."""
+        """Checks that a stranger who finds the card cannot use it to name himself as the person who
+        collects the holder's children. He types his own name, and then scans the card to fill in
+        the children."""
         self.kiosk.end_visit()
         self.touch(*CHILDREN, "course.1", "party.2")
         for name in "AB":
@@ -135,9 +141,11 @@ class CardTest(AfternoonTest):
         self.assertEqual(self.touch("nav.back", "submit").screen, "children")
 
     def check_restores(self, copy):
-        """With the journal, and from the kiosk alone, which never had the details."""
+        """The hub is restored once with its journal, and once from the kiosk alone, which never had
+        the card's details."""
         before = self.opened()
-        # Staff stop a card by its contact key.
+        # The card's contact key, derived from its holder's phone number, must survive each restore,
+        # because staff block a card by that key.
         contact = "SELECT hex(e.contact) AS contact FROM card c JOIN envelope e ON e.op = c.op"
         key = self.hub.rows(contact)
         for has_journal in (True, False) if self.hub.has_journal else ():

@@ -1,4 +1,5 @@
-"""A slip checks in at a kiosk that has never seen it, and staff know which child came."""
+"""Tests that a booking's slip checks in at a kiosk that has never seen it, and that staff learn
+which child came."""
 
 import ending
 from afternoon import AfternoonTest, keys
@@ -26,7 +27,7 @@ class CheckInTest(AfternoonTest):
         other.wait_handed_over()
         other.stop()
 
-        # Online, the parent chooses between shortened names.
+        # Online, the parent says which child has come, by choosing between masked names.
         self.later("2027-03-03 16:20")
         self.kiosk.scan_until(qr, lambda tree: tree.has("came.3"))
         text = self.reads("哪个孩子来了", "只有 Y** 到了").text()

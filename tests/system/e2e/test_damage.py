@@ -8,7 +8,8 @@ from stage import StageTest, wait_until
 
 
 def overwrite(path, text=None):
-    """Overwrites the header, or else a few bytes inside the first row that has the text."""
+    """Overwrites a few bytes of the first row that has `text`, or the file's header if there is no
+    text."""
     with open(path, "r+b") as file:
         at = file.read().index(text.encode()) if text else 0
         file.seek(at)

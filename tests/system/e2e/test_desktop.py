@@ -47,7 +47,8 @@ class DesktopTest(StageTest):
         wait_until(lambda: self.shows_pointer_after_a_move(kiosk), "the pointer to return")
 
     def test_an_installed_kiosk_shows_none_unless_it_is_told_to(self):
-        """The unit of every release is of the type notify, and old settings have no --pointer."""
+        """An installed kiosk is recognised by NOTIFY_SOCKET, because its systemd unit has had the
+        type notify in every release, and old settings have no --pointer."""
         kiosk = self.stage.start_kiosk(
             hub=None, env={"NOTIFY_SOCKET": os.path.join(self.stage.folder, "notify")})
         self.assertEqual(kiosk.tap("menu.book").screen, "activities")

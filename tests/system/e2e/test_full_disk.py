@@ -30,7 +30,7 @@ def fill(path):
 
 
 def keep_full(path, is_over):
-    """Like a runaway log, it takes whatever becomes free."""
+    """Keeps filling whatever disk space becomes free, like a runaway log."""
     with open(path, "ab", buffering=0) as file:
         for _ in range(6000):
             if is_over.wait(0.05):
@@ -100,7 +100,7 @@ class FullDiskTest(StageTest):
 
         # The journal is written when the hub stops, and the hub starts on the full disk.
         hub.stop()
-        # A reader needs room beside the journal, so it gets a copy on another disk.
+        # Reading the journal needs free space beside it, so it is copied to another disk.
         for path in glob.glob(hub.db + ".journal*"):
             shutil.copy(path, self.stage.folder)
         journal = os.path.join(self.stage.folder, os.path.basename(hub.db) + ".journal")
@@ -116,7 +116,9 @@ class FullDiskTest(StageTest):
         fill(ballast)
         self.check_told(hub, backup)
         hub.stop()
-        fill(ballast + "2")  # The hub's log files went when it stopped.
+        # Stopping the hub has freed the space of its database's log files, so the disk is filled
+        # again.
+        fill(ballast + "2")
         self.check_commands(hub, backup)
 
         os.unlink(ballast)

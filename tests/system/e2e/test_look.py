@@ -15,7 +15,7 @@ from stage import PATIENCE_S, ROOT, StageTest, wait_until
 
 LOOK = "/counter/content/look"
 POSTER = pathlib.Path(ROOT, "assets/demo/look/poster-fair.png")
-# No flip or turn maps this logo onto itself.
+# This logo is asymmetric, so any flip or rotation of it is detected.
 LOGO = ("####", "#..#", "#.##", "#...")
 LOGO_DOTS = 64
 
@@ -28,7 +28,8 @@ def draw_logo(side=512):
 
 
 def read_logo(slip):
-    """Samples the square that begins at the slip's first black dot."""
+    """Returns the logo printed on the slip as a 4 by 4 pattern like LOGO, sampled from the square
+    that begins at the slip's first black dot."""
     left, top = next((x, y) for y in range(slip.height_dots) for x in range(slip.width_dots)
                      if slip.is_black(x, y))
     middles = range(LOGO_DOTS // 8, LOGO_DOTS, LOGO_DOTS // 4)

@@ -1,5 +1,5 @@
-"""The kiosks' copy of the backup, with the built programs on machines of their own as far as a
-network can tell. tests/system/fleet/test_lost_hub.py has the same story with the packages."""
+"""Tests restoring a hub from the backup copies on its kiosks, with each built program in a network
+namespace of its own. tests/system/fleet/test_lost_hub.py tests the same with the packages."""
 
 import os
 import re
@@ -62,7 +62,9 @@ class LostHubTest(LostHubStory, stage.StageTest):
                        timeout=stage.PATIENCE_S)
 
     def fetch(self, words, code):
-        """Returns the output. Time passes faster, because the kiosks pause between their tries."""
+        """Runs yizhanctl with the arguments `words`, with `code` in place of "-", and returns its
+        output. The clock is sped up meanwhile, because the kiosks pause between their attempts to
+        connect."""
         log = self.folder / "fetch.log"
         log.unlink(missing_ok=True)
         process = stage.spawn([*self.net.inside("hub"), Path(stage.BIN, "yizhanctl"),
@@ -88,7 +90,9 @@ class LostHubTest(LostHubStory, stage.StageTest):
         places = {"-": self.code, "/etc/yizhan/kiosk-config": str(self.content),
                   "https://THIS:8443": self.hub.url,
                   "https://RESERVE:8443": "https://10.77.0.9:8443"}
-        for words in rest:  # Only an installed hub has the hub.conf for --counter.
+        # `setup` runs without its options, because only an installed hub has the hub.conf that
+        # --counter needs.
+        for words in rest:
             self.hub.ctl(*(words[:1] if words[0] == "setup" else
                            [places.get(word, word) for word in words]))
         self.hub.start()

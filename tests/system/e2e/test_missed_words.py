@@ -1,4 +1,5 @@
-"""Five visitors look for something in vain, and staff attach their words to a service."""
+"""Five visitors search at the kiosk without a result, and staff add their search words to a
+service."""
 
 import os
 import pathlib
@@ -48,7 +49,8 @@ class MissedWordsTest(MemberTest):
         self.hub.ctl("export", files)
         self.assertIn("already has", self.hub.ctl("load", files))
 
-        # Files in which the words lead to an item that is gone are refused, and say where.
+        # Content files whose search words lead to a deleted item are refused, and the error says
+        # where.
         path = next(path for path in pathlib.Path(files).rglob("*.yaml")
                     if WORDS in path.read_text("utf-8"))
         path.write_text(path.read_text("utf-8").replace("leads_to: bp-sugar", "leads_to: gone"),

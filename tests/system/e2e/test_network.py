@@ -28,7 +28,8 @@ class NetworkTest(MemberTest):
         tree = self.scan_for(kiosk, "WIFI:S:hall;T:WPA;P:wrong-secret;;", "(W1)")
         self.assertIn("已连上 hall", tree.text())
         self.assertEqual(wifi.joined(), b"hall")
-        # The scanner has dropped the Chinese name.
+        # This Wi-Fi QR code has no network name, as when the scanner drops Chinese characters, so
+        # the user picks the network from the list.
         tree = self.scan_for(kiosk, "WIFI:S:;T:WPA;P:other-secret;;", "(W2)")
         self.assertEqual(tree.node("network.2").name, "驿站")
         self.assertNotIn("secret", kiosk.tap("network.2").text())
@@ -56,7 +57,7 @@ class NetworkTest(MemberTest):
         kiosk = self.stage.start_kiosk(env=wifi.listen())
         self.sign_in(kiosk, badge, pin)
         kiosk.wait_handed_over()
-        # Like a network that drops everything on the way to the hub.
+        # A frozen hub behaves like a network that drops every packet on the way to it.
         self.hub.process.send_signal(signal.SIGSTOP)
         try:
             self.scan_for(kiosk, "WIFI:S:guests;T:nopass;;", "(W0)")

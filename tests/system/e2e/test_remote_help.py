@@ -23,7 +23,8 @@ class RemoteHelpTest(StageTest):
         stage.wait_until(lambda: words in self.remote(), "“%s” in yizhanctl remote" % words)
 
     def screenshot(self, name):
-        """Returns the file of the hub's screenshot, and the file of what the X server shows."""
+        """Takes a screenshot of the kiosk through the hub, and another directly from the X server.
+        Returns the paths of both."""
         sent, shown = (os.path.join(self.stage.folder, name + end) for end in (".jpg", ".png"))
         self.remote("screenshot", "--out", sent)
         self.kiosk.screenshot(shown)

@@ -1,4 +1,5 @@
-"""A resident leaves a number at the kiosk, and a real hub texts it through a local Aliyun."""
+"""A resident leaves a phone number at the kiosk, and a real hub texts it through a local mock of
+Aliyun."""
 
 import ending
 from forms import PHONE, FormTest
@@ -61,12 +62,13 @@ class ResidentTextsTest(MemberTest):
         self.kiosk.end_visit()
         self.sign_in(self.kiosk, *self.badge)
         self.assertIn("没有要通知的人", self.kiosk.tap("staff.tell").text())
-        # A leap in time ends a running kiosk's sync, and its offline banner then moves the buttons.
+        # The kiosk is stopped first: a jump of the clock would end its sync, and the offline banner
+        # would then move the buttons.
         self.kiosk.stop()
 
         def has_failed():
             self.stage.clocks.pass_s(200)
-            self.hub.enrol()  # wakes the hub
+            self.hub.enrol()  # This command wakes the hub, so that it sees the new time.
             return self.hub.rows("SELECT 1 FROM told WHERE result = 'undelivered'")
         wait_until(has_failed, "the carrier's report")
         self.kiosk.start().wait_online()

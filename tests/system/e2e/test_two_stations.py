@@ -13,7 +13,7 @@ DAY_S = 24 * 3600
 
 
 def list_lines(slip):
-    """Returns the dots of each printed line."""
+    """Returns the pixel rows of each printed line of text on the slip."""
     return [slip.rows[first:first + rows] for first, rows in slip.ink_rows()]
 
 
@@ -23,7 +23,8 @@ class TwoStationsTest(AfternoonTest):
                                   os.path.join(self.stage.folder, "content"))
         with open(os.path.join(content, "demo", "small.yaml"), "w", encoding="utf-8") as file:
             file.write(SMALL_SERIES % (2, 2, 0, "{phone: none, name: none}"))
-            # The reprint at the other station must have each of these facts too.
+            # The event gets a thing to bring and a preparation, which a reprint of the slip at the
+            # other station must show too.
             file.write("    bring: 水杯\n    not_done: 请先洗头\n")
         os.remove(os.path.join(content, "riverside", "lendables.yaml"))
         # Slips can be compared only on paper of the same width.
@@ -53,7 +54,8 @@ class TwoStationsTest(AfternoonTest):
         self.touch("print.again", kiosk=stop)
         first, again = (list_lines(wait_until(kiosk.slips, "a slip")[0]) for kiosk in (home, stop))
         self.assertTrue(first[0] in again, "the station's name differs")
-        # Above the time of printing, a reprint lacks only the title's "1 位".
+        # Apart from the last line, which has the time of printing, the reprint differs in one line
+        # only: its title lacks the party size "1 位".
         self.assertEqual(sum(line not in again for line in first[:-1]), 1)
         self.assertNotIn("不在这里", home.scan_until(qr, lambda tree: tree.screen == "ticket").text())
         return qr

@@ -39,7 +39,8 @@ class UpdateDownloadTest(StageTest):
 
     def wait_listed(self, words):
         def is_listed():
-            self.hub.ctl("remote", "demo-1", "log", check=False)  # This ends the kiosk's long poll.
+            # Sending the kiosk any remote command ends its long poll, so that it syncs at once.
+            self.hub.ctl("remote", "demo-1", "log", check=False)
             return words in self.update()
         stage.wait_until(is_listed, words)
 
@@ -94,7 +95,8 @@ class UpdateDownloadTest(StageTest):
         self.refuse("needs an update for bookworm-arm64", "add", other, "--first", "demo-1")
         self.assertRegex(self.update("add", other, "--all"), r"bookworm-arm64 *\n")
 
-        # A power cut has left a download whose beginning is lost.
+        # The kiosk starts with a partial download whose bytes are all zero, as a power cut can
+        # leave it.
         kiosk.stop()
         file = self.make("2")
         name = hashlib.blake2b(file.read_bytes(), digest_size=32).hexdigest()[:16]
@@ -124,7 +126,8 @@ class UpdateDownloadTest(StageTest):
         kiosk.start()
         self.wait_listed("3: The download was damaged twice")
 
-        # Running the offered version is not enough while the installer may still undo it.
+        # A kiosk that runs the offered version is not listed as updated while the installer may
+        # still roll it back.
         running = self.stage.ctl("--version").split()[1]
         (self.folder / "job/phase").mkdir(parents=True)
         self.update("add", self.make(running), "--all")

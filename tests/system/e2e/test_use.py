@@ -1,5 +1,6 @@
-"""A scripted week at a real kiosk, with a power cut, an outage, and restores of hub and kiosk. The
-script counts what it does, and the view, the page and the Excel report must say the same."""
+"""Tests the usage statistics over a scripted week at a real kiosk, with a power cut, an outage, and
+restores of hub and kiosk. The script counts what it does, and the database view, the staff page and
+the Excel report must show the same counts."""
 
 import collections
 import datetime
@@ -20,7 +21,9 @@ from stage import wait_until
 WORDS, RARE_WORDS = "qqvvqq", "qqvvzz"
 DAY_S = 86400
 PAGE = "/counter/figures/use"
-CLOCK_SLACK_S = 300  # Real time passes too, and a power cut loses some.
+# The tolerance for the kiosk's count of seconds in service. Real time passes besides the simulated
+# time, and a power cut loses some seconds.
+CLOCK_SLACK_S = 300
 
 
 def find_cells(page, kiosk):
@@ -36,7 +39,8 @@ class UseTest(FormTest):
         return self.stage.clocks.now().date().isoformat()
 
     def read_open(self, what):
-        """The totals that the kiosk has written and not yet made into an op, by day."""
+        """Returns, by date, the usage counts of the kind `what` that the kiosk has stored but not
+        yet reported to the hub in an op."""
         rows = database.rows(os.path.join(self.kiosk.data, "kiosk.db"),
                              "SELECT day, n FROM use_open WHERE what = ?", (what,))
         first = datetime.date(1970, 1, 1)
@@ -48,7 +52,7 @@ class UseTest(FormTest):
             self.kiosk.wait(lambda tree: tree.screen == "home" and tree.settled)
 
     def leave(self, *counts):
-        """Ends a visit that should count as these."""
+        """Ends the visit, and adds these counts to the expected totals."""
         self.kiosk.end_visit()
         for what, item in (("visits", ""), *counts):
             self.expected[self.today, what, item] += 1
@@ -94,7 +98,8 @@ class UseTest(FormTest):
         self.stage.clocks.pass_s(seconds)
 
     def pass_night(self):
-        """The kiosk stays on, until ten the next morning."""
+        """Advances the clock to 10:00 the next morning, with the kiosk running through the
+        night."""
         now, ended = self.stage.clocks.now(), self.today
         self.pass_in_service(DAY_S - (now.hour * 3600 + now.minute * 60 + now.second))
         wait_until(lambda: ended not in self.read_open("report"), "the day to end")
@@ -104,7 +109,7 @@ class UseTest(FormTest):
 
     def restart_hub(self):
         self.hub.start()
-        self.pass_in_service(30)  # The kiosk waits up to so long between its tries.
+        self.pass_in_service(30)  # The kiosk waits up to this long between its attempts to sync.
         self.kiosk.wait_handed_over()
 
     def restart_kiosk(self):
@@ -147,7 +152,8 @@ class UseTest(FormTest):
         self.restart_hub()
         self.pass_night()
 
-        # The copy holds the second day as it was before the power cut, and will report it again.
+        # The kiosk is about to be restored from `copy`, which holds the second day's counts as they
+        # were before the power cut. It will therefore report that day again.
         wait_until(lambda: len(self.hub.report("use", what="visits")) == 4, "the days again")
         self.kiosk.wait_handed_over()
         self.kiosk.stop()
@@ -215,7 +221,8 @@ class UseTest(FormTest):
         self.assertIn("天没人用", self.get(PAGE))
 
     def check_director(self):
-        """After signing in, one click shows both answers, and a second downloads the month."""
+        """Checks that a director sees, one click after signing in, which kiosk is used least and
+        which searches failed, and that a second click downloads the month's report."""
         self.hub.execute("INSERT INTO use_count VALUES('demo-2', 'seconds', 20830, 1, '', 3600)")
         director = Client(self.hub.port)
         director.sign_in(self.hub.ctl("staff", "add", "--id", "zhu", "--name", "朱", "--role",
@@ -252,7 +259,8 @@ class UseTest(FormTest):
 
     def test_a_week(self):
         self.open_station()
-        self.stage.start_kiosk().kill9()  # It never reports.
+        # This kiosk is killed at once, so it never reports any use.
+        self.stage.start_kiosk().kill9()
         self.play_week()
         self.check_view()
         self.check_page()

@@ -1,5 +1,5 @@
-"""A station's own voice in the real kiosk. A script stands for the synthesiser, and answers every
-text with a tone that no voice has."""
+"""Tests a station's own text-to-speech voice in the real kiosk. A script stands in for the
+synthesiser, and returns for every text a tone that is easy to tell from the built-in voice."""
 
 import array
 import pathlib
@@ -8,7 +8,8 @@ import ending
 from stage import StageTest, wait_until
 from test_recordings import RATE, record
 
-# The file `act` says what the script does. Texts that are prepared ahead come at a lower priority.
+# A fake synthesiser, which does what the file `act` says. It recognises texts that are prepared
+# ahead by their lower process priority.
 SCRIPT = """#!/bin/sh
 cd "${0%/*}"
 if [ "$(nice)" = "$(cut -d ' ' -f 19 /proc/$PPID/stat)" ]; then cat >>live; else cat >>ahead; fi
@@ -38,7 +39,8 @@ class VoiceTest(StageTest):
         return (self.folder / "live").read_text(encoding="utf-8")
 
     def hear(self, kiosk):
-        """Has the screen read out, and says which voice begins."""
+        """Makes the kiosk read the screen aloud, and returns which voice is heard in the first half
+        second."""
         def levels():
             data = self.loudspeaker.read_bytes() if self.loudspeaker.exists() else b""
             samples = array.array("h", data[:len(data) // 2 * 2])
@@ -81,7 +83,8 @@ class VoiceTest(StageTest):
         kiosk.tap("nav.sos")
         self.assertEqual(self.hear(kiosk), "built-in")
         self.assertEqual(self.live(), "")
-        # An ordinary page waits once.
+        # Unlike the emergency screen, an ordinary page tries the hanging synthesiser, but only
+        # once, and then uses the built-in voice.
         self.assertEqual(self.hear(kiosk), "built-in")
         self.assertEqual(self.live().count("\n"), 1)
         self.assertEqual(kiosk.stop(), 0)

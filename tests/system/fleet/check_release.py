@@ -21,7 +21,7 @@ class ReleaseTest(UpdatingTest):
                        self.book_at_both)
 
     def find_content(self, hub_root):
-        """The old hub cannot read today's example."""
+        """Returns the old hub's own example content, because that hub cannot read today's."""
         return next((hub_root / "usr/share").rglob("names.yaml")).parent
 
     def book_at_both(self):

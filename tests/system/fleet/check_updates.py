@@ -30,7 +30,8 @@ class MishapsTest(UpdatingTest):
         self.assertEqual(self.version_of(kiosk), before)
 
     def wait_for_visitor(self):
-        """An update that is withdrawn during the visit is not installed at all."""
+        """Checks that an update waits until the visitor has left, and is not installed at all if it
+        is withdrawn meanwhile."""
         kiosk, update = self.east, self.build()
         running, before = kiosk.show("MainPID"), self.version_of(kiosk)
         kiosk.come()
@@ -38,7 +39,8 @@ class MishapsTest(UpdatingTest):
         version = self.offer(*update, kiosk)
         wait_slowly(lambda: kiosk.tap("day.1") and "will exit as soon" in kiosk.journal(),
                     "the wish to restart")
-        time.sleep(17)  # This is longer than a touch alone counts.
+        # The wait is longer than the time for which a single touch counts as use of the kiosk.
+        time.sleep(17)
         self.assertEqual(kiosk.show("MainPID"), running)
         self.hub.ctl("update", "withdraw", version)
         self.end_poll(kiosk)
@@ -47,11 +49,13 @@ class MishapsTest(UpdatingTest):
         kiosk.let_go()
         self.assertEqual(self.version_of(kiosk), before)
         self.offer(*update, kiosk)
-        # Here nothing hurries the kiosk.
+        # Here the test does not prompt the kiosk to sync sooner.
         wait_slowly(lambda: "Installed" in self.listed(kiosk), "the update")
 
     def replay(self):
-        """The hub calls each of these signed packages a later version for this platform."""
+        """Checks that the kiosk skips or refuses correctly signed packages that are older, or for
+        another platform or architecture, although the hub offers each as a later version for this
+        platform."""
         for script, words in (("s/^Version: .*/Version: 0.0.1/", "Skipped"),
                               ("s/^Yizhan-Platform: [a-z]*/&x/", "Refused"),
                               ("s/^Architecture: .*/Architecture: s390x/", "Refused")):
@@ -83,7 +87,8 @@ class MishapsTest(UpdatingTest):
         self.assertEqual(self.east.show("MainPID"), running)
 
     def cut_power(self):
-        """The power fails during the installation, the rollback, and the second try's trial."""
+        """Cuts the power three times during one update: in the installation, in the rollback, and
+        in the trial period after the second installation."""
         kiosk = self.east
         self.set_trial(kiosk, 15)
         self.book(kiosk)
@@ -108,7 +113,8 @@ class MishapsTest(UpdatingTest):
         self.wait_listed(kiosk, "too full")
         run("mount", "-o", f"remount,size={used_mb + 190}m", kiosk.disk)
         self.end_poll(kiosk)
-        self.wait_status(kiosk, "no_space")  # Now there is room for the download alone.
+        # The disk now has room for the download, but not for installing it.
+        self.wait_status(kiosk, "no_space")
         run("mount", "-o", f"remount,size={used_mb + 500}m", kiosk.disk)
         self.hub.ctl("remote", kiosk.id, "restart")
         self.wait_listed(kiosk, "Installed")
@@ -139,7 +145,8 @@ class MishapsTest(UpdatingTest):
             before_each_start("(sleep 4; kill -STOP $$) &")), "crashed or hung")
 
     def swap_download(self):
-        """A link in the kiosk's folder does not make root read a file, even a genuine update."""
+        """A symbolic link in the kiosk's folder must not make root read a file, even a genuine
+        update."""
         kiosk, name = self.west, "0" * 16
         run("install", "-m", "600", self.first.with_suffix(".update"), kiosk.path("/srv/private"))
         kiosk.path(f"{DATA}/update/{name}").symlink_to("/srv/private")

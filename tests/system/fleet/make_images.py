@@ -11,7 +11,8 @@ import roots
 
 
 def newest_package(folder, name):
-    """The numbers in a version are compared as numbers, so 0.10 is newer than 0.9."""
+    """Returns the newest .deb file of the package `name` in the folder. The parts of a version are
+    compared as numbers, so 0.10 is newer than 0.9."""
     found = max(pathlib.Path(folder).glob(name + "_*.deb"), default=None,
                 key=lambda path: [int(number) for number in re.findall(r"\d+", path.name)])
     return found or sys.exit("%s has no %s; first: ./yizhan package" % (folder, name))

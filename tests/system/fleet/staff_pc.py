@@ -33,7 +33,8 @@ class StaffPC(Client):
             return Page(answer.status, None, answer.read(), True)
 
     def start_station(self):
-        """Its only programme is a room, which can be booked on any day."""
+        """Starts a station with the wizard. Its only programme is a room, which can be booked on
+        any day."""
         page = self.get("/counter")
         for answers in WIZARD:
             typed = {"f." + key: text for key, text in answers.items()}
@@ -43,7 +44,7 @@ class StaffPC(Client):
         assert "开通了" in page.body.decode(), page.body.decode()
 
     def add_clerk(self):
-        """Returns the badge's code and the PIN."""
+        """Adds a staff member on the staff web page, and returns her badge's code and her PIN."""
         page = self.fill(self.get("/counter/admin/add"), "role", name="李姐", role="greeter")
         return re.findall(r'id="badge-(?:code|pin)"[^>]*>([^<]+)', page.body.decode())
 

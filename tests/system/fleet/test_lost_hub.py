@@ -37,7 +37,8 @@ class LostHubTest(LostHubStory, unittest.TestCase):
         return self.hub.path(DB + ".copy").read_bytes()
 
     def back_up(self):
-        # The unit may start only a few times in a row.
+        # The unit's start counter is reset, because systemd lets it start only a few times in a
+        # row.
         self.hub.run("systemctl", "reset-failed", "yizhan-backup", check=False)
         self.hub.run("systemctl", "start", "yizhan-backup")
 
@@ -78,7 +79,8 @@ class LostHubTest(LostHubStory, unittest.TestCase):
     def test_the_story(self):
         bare, image = roots.unpack(IMAGES, FOLDER)
         roots.leave_network()
-        net = boxes.Boxes(["hub", "east", "west"]).__enter__()  # ends with the process
+        # The network is removed when the process ends.
+        net = boxes.Boxes(["hub", "east", "west"]).__enter__()
         self.hub = ClockedHub(FOLDER, "hub", bare, net)
         self.kiosks = [Terminal(FOLDER, name, image, net) for name in ("east", "west")]
         try:

@@ -18,7 +18,7 @@ class UpdatesTest(UpdatingTest):
     def refuse_forgeries(self):
         kiosk = self.west
         running = kiosk.show("MainPID")
-        # The machine's own apt settings have no say.
+        # Lax apt settings on the machine must not weaken the check of signatures.
         kiosk.write("/etc/apt/apt.conf.d/lax",
                     'Acquire::AllowInsecureRepositories "true";'
                     'APT::Get::AllowUnauthenticated "true";')
@@ -27,7 +27,8 @@ class UpdatesTest(UpdatingTest):
         _, foreign = self.build(without_files, key=self.folder / "stranger")
         unsigned = re.search(rb"Origin:.*Packages\n", good["InRelease"], re.DOTALL)[0]
         altered = bytearray(good["yizhan-kiosk.deb"])
-        altered[24] ^= 1  # This is in a member's date, so the package is still well formed.
+        # The flipped bit is in the date of an archive member, so the package is still well formed.
+        altered[24] ^= 1
         for forgery in ({**good, "InRelease": unsigned}, foreign,
                         {**foreign, "InRelease": good["InRelease"]},
                         {**good, "yizhan-kiosk.deb": bytes(altered)}):
@@ -39,7 +40,8 @@ class UpdatesTest(UpdatingTest):
                          (self.first_version, running))
 
     def roll_back(self):
-        """The new version works at first. After a crash it ruins its data and cannot start."""
+        """Checks the rollback of an update that starts once, but at its next start ruins its data
+        and exits."""
         kiosk = self.west
         self.set_trial(kiosk, 600)
         self.offer(*self.build(before_each_start(
@@ -64,7 +66,8 @@ class UpdatesTest(UpdatingTest):
         self.set_trial(kiosk, 3)
 
     def update_both(self):
-        """The second kiosk waits for the release. Edited settings stay."""
+        """Checks that one kiosk installs an update first, and the other only once it is released to
+        all kiosks. Locally edited settings must be kept."""
         first, second = self.west, self.east
         settings = first.path("/etc/yizhan/kiosk.conf").read_text()
         version = self.offer(*self.build(edit("etc/yizhan/kiosk.conf", "$a# A new setting.")),

@@ -25,12 +25,13 @@ def wait_slowly(holds, what):
 
 
 def edit(name, script):
-    """Returns a change to a package, which sed makes in one of its files."""
+    """Returns a function that edits the file `name` in an unpacked package with this sed script."""
     return lambda tree: run("sed", "-i", script, tree / name)
 
 
 def before_each_start(script):
-    """Returns a change that makes the kiosk run this shell code before its program."""
+    """Returns a function that edits an unpacked package, so that the kiosk runs this shell code
+    before each start of its program."""
     def change(tree):
         link = tree / "usr/bin/yizhan-kiosk"
         link.unlink()
@@ -40,12 +41,14 @@ def before_each_start(script):
 
 
 def without_files(tree):
-    """Makes a package quick to download, if it is never to be installed."""
+    """Removes a package's files so that it downloads quickly. This is for packages that are never
+    installed."""
     shutil.rmtree(tree / "usr")
 
 
 class UpdatingTest(unittest.TestCase):
-    """The command line has the archive of make_images.py and the folder with the packages."""
+    """The base of the update tests. Their command line gives the archive made by make_images.py,
+    and the folder with the packages."""
     compression = ("-Zzstd",)
 
     @classmethod
@@ -91,7 +94,8 @@ class UpdatingTest(unittest.TestCase):
                                                  % (20, 1, 0, "{phone: none, name: none}"))
 
         roots.leave_network()
-        self.net = boxes.Boxes(["hub", "east", "west"]).__enter__()  # It ends with the process.
+        # The network is removed when the process ends.
+        self.net = boxes.Boxes(["hub", "east", "west"]).__enter__()
         self.hub = HubMachine(self.folder, "hub", bare, self.net)
         self.east, self.west = (Terminal(self.folder, name, image, self.net) for name in ("east",
                                                                                           "west"))
@@ -116,7 +120,9 @@ class UpdatingTest(unittest.TestCase):
     # ---- the technician ----
 
     def build(self, *changes, key=None):
-        """Returns a later version than all before, and the files of its repository."""
+        """Builds a kiosk package with a version higher than all before, after applying the
+        functions `changes` to its files. Returns the version, and the files of a signed apt
+        repository with the package."""
         self.versions += 1
         version = f"{self.first_version.partition('+')[0]}+29990101.{self.versions:06}"
         tree, package = self.folder / "tree", self.folder / "next.deb"
@@ -131,7 +137,8 @@ class UpdatingTest(unittest.TestCase):
         return version, sign_update.make_repository(package, key or self.key)
 
     def offer(self, version, repository, *kiosks):
-        """The hub accepts any file with a matching hash, so it can be made to serve a forgery."""
+        """Makes the hub offer this repository to the kiosks as an update. The hub accepts any file
+        with a matching hash, so a test can make it serve a forgery."""
         self.hub.path("/srv/next.update").write_bytes(sign_update.pack_update(
             version, self.platform, repository))
         self.hub.ctl("update", "add", "/srv/next.update", "--first",
@@ -141,7 +148,7 @@ class UpdatingTest(unittest.TestCase):
         return version
 
     def end_poll(self, kiosk):
-        """Saves the up to 25 seconds until the kiosk's next sync."""
+        """Makes the kiosk sync now, instead of after up to 25 seconds."""
         self.hub.ctl("remote", kiosk.id, "log", "--wait", "0", check=False)
 
     def listed(self, kiosk):
@@ -158,7 +165,8 @@ class UpdatingTest(unittest.TestCase):
                     f"{state} on {kiosk.name}")
 
     def version_of(self, kiosk):
-        """Checks that the package and the running program agree."""
+        """Returns the version of the kiosk's installed package, after checking that the running
+        program reports the same one to the hub."""
         status, version = kiosk.run("dpkg-query", "-Wf", "${db:Status-Status} ${Version}",
                                     kiosk.unit).split()
         self.assertEqual((status, self.listed(kiosk).split()[1]), ("installed", version))

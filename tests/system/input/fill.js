@@ -1,9 +1,12 @@
-/* What test_browser_input.py does inside a page. */
+/* The helpers that test_browser_input.py runs inside a page. */
 window.tester = {
   isShown: one => one.getClientRects().length > 0 && !one.disabled && !one.readOnly,
 
-  keepsPlace: false, /* A place in words would be another place. */
-  givesNumbers: true, /* A report with a number of its own is not offered to join another. */
+  /* If set, the chosen place is kept. Typing a place in words would make it a different place. */
+  keepsPlace: false,
+  /* If set, the form's numeric fields are filled in. A problem report with such a value is never
+   * offered to join an existing report of the same problem. */
+  givesNumbers: true,
   isUsed: false, /* Something has been chosen or typed in this page. */
 
   /* Waits at most a second for the page to load and to finish its work, and says whether it has. */
@@ -19,7 +22,7 @@ window.tester = {
     for (const fold of document.querySelectorAll("main details")) fold.open = true;
   },
 
-  /* The buttons that send a form, each under a name that is the same for every record. */
+  /* Returns the buttons that submit a form, each under a name that is the same for every record. */
   listButtons() {
     this.unfold();
     const found = new Map();
@@ -39,7 +42,8 @@ window.tester = {
     for (const kind of ["input", "change"]) field.dispatchEvent(new Event(kind, {bubbles: true}));
   },
 
-  /* Answers each open choice, unless that would have the hub make the form again. */
+  /* Picks a value in each select, radio group and checkbox that has none, unless that would make
+   * the hub send a new version of the form. */
   choose() {
     this.isUsed = true;
     this.unfold();
@@ -63,7 +67,8 @@ window.tester = {
     }
   },
 
-  /* The boxes for words or a phone number. Searches, dates, amounts and secrets are none. */
+  /* Returns the boxes for free text or a phone number. Searches, dates, amounts and secrets are
+   * left out. */
   listBoxes() {
     return [...document.querySelectorAll("main form[method=post] :is(textarea, input)")].filter(one =>
       ["textarea", "text", "tel"].includes(one.type) && one.name && this.isShown(one) &&
@@ -73,7 +78,7 @@ window.tester = {
       !/^secret\.|(^|\.)(find|who|code|building|unit|room)$/.test(one.name));
   },
 
-  /* A name for each box and for the photos, if they are not in this button's form. */
+  /* Returns the names of the text boxes and photo fields that are outside this button's form. */
   listOthers(button) {
     const form = this.listButtons().get(button)?.form;
     return [...this.listBoxes(), ...document.querySelectorAll(".photo-field")].filter(one => one.form !== form)
@@ -100,11 +105,13 @@ window.tester = {
     return true;
   },
 
-  /* isBusy stays true until the page has gone, or has finished what the button began. */
+  /* Presses the button. isBusy stays true until the browser has left the page, or the page has
+   * finished what the button began. */
   press(name) {
     const button = this.listButtons().get(name), ask = window.fetch, send = HTMLFormElement.prototype.submit;
     let waiting = 0, isLeaving = false, calm = 0;
-    /* A staff page always has a pulse waiting at the hub. */
+    /* The long poll /pulse is not counted, because a staff page always has one waiting at the
+     * hub. */
     window.fetch = (...request) => String(request[0]).includes("/pulse?") ? ask(...request)
       : (waiting++, ask(...request).finally(() => waiting--));
     HTMLFormElement.prototype.submit = function () { isLeaving = true; send.call(this); };

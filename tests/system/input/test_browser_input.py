@@ -34,19 +34,24 @@ from writer import NOT_SENT, Writer, has_text, list_forms  # noqa: E402
 
 SCRIPT = pathlib.Path(__file__).with_name("fill.js").read_text("utf-8")
 PHOTO = "a-kept-photo"
-# No stride is a multiple of five, because CI runs the sample at every fifth turn.
+# A sample run tests every STRIDE-th page, starting at an offset taken from YIZHAN_TURN. No stride
+# is a multiple of five, because CI runs this test only at every fifth value of YIZHAN_TURN, and
+# some pages would never be tested.
 DESK_STRIDE, PHONE_STRIDE = (19, 7) if IS_SAMPLE else (1, 1)
 ROUNDS_MAX = 8
 ADDED = re.compile("您补的话收到了|改好了|补上了|记下了，工作人员核对后才改")
 TURN = int(os.environ.get("YIZHAN_TURN", "0"))
-# One form sets each of a channel's seventy templates and limits.
+# Matches the pages for a messaging channel's seventy templates and limits. They all use the same
+# form, so only one of them is tested.
 CHANNEL_SETTING = re.compile(r"^/counter/ledger/messages/channels/[^/]+/")
-# The form on such a page depends on its event or wish, and many of them have none.
+# Matches the phone pages of single events and wishes. Up to ENTRIES_MAX of them are visited,
+# because each has its own form, and many have none.
 ENTRY, ENTRIES_MAX = re.compile(r"^/S/demo/(activities|walls)/[^?]*(?<!\.ics)$"), 200
 
 
 class ThriftyBrowser(Browser):
-    """Keeps its frame from one page to the next, which saves a third of the time."""
+    """Chromium with the feature RenderDocument disabled, so that it reuses its frame from one page
+    to the next. That saves a third of the time."""
 
     def command(self, is_whole):
         return [option + ",RenderDocument" if option.startswith("--disable-features=") else option
@@ -73,13 +78,15 @@ class InputTest(StageTest):
     # ---- one press ----
 
     def change_address(self):
-        """Each request comes from another address, so that none is told to wait."""
+        """Makes the following HTTP requests claim to come from a new client address, so that no
+        rate limit applies."""
         self.browser.ask("Network.setExtraHTTPHeaders",
                          headers={"X-Forwarded-For": "phone-%d" % next(self.clients)})
 
     def settle(self, what):
         def is_settled():
-            with contextlib.suppress(RuntimeError):  # The page has gone.
+            # A RuntimeError means that the browser has already left the page.
+            with contextlib.suppress(RuntimeError):
                 return self.browser.run("window.tester?.settle()")
         wait_until(is_settled, what)
 
@@ -105,7 +112,8 @@ class InputTest(StageTest):
         return is_there
 
     def prepare(self, path, prelude):
-        """Opens the page and makes its choices. Returns the boxes' names and types."""
+        """Opens the page, calls `prelude` if given, and picks a value for each choice. Returns the
+        name and type of each text box."""
         if not self.is_untouched(path):
             self.open(path)
         if prelude:
@@ -115,7 +123,7 @@ class InputTest(StageTest):
                                 "tester.listBoxes().map(one => [tester.nameBox(one), one.type])")
 
     def fill(self, path, boxes):
-        """Returns the boxes' names by their markers."""
+        """Types a unique marker text into each box. Returns the boxes' names by their markers."""
         typed = {self.markers.new(name.split()[0], path, kind == "tel" or "phone " in name): name
                  for name, kind in boxes}
         self.browser.run("tester.type(%s); tester.choose()" % json.dumps(list(typed)))
@@ -130,7 +138,8 @@ class InputTest(StageTest):
                 and not (has_photo if text == PHOTO else self.markers[text].is_stored)]
 
     def try_button(self, path, button, boxes):
-        """Returns False if an earlier press has taken the button or the boxes away."""
+        """Fills in the form and presses the button. Returns False if an earlier press has removed
+        the button or the boxes."""
         self.log.catch_up()
         typed, first_op = self.fill(path, boxes), len(self.log.ops)
         address = self.browser.value("location.pathname + location.search")
@@ -145,7 +154,8 @@ class InputTest(StageTest):
         if missing:
             if not self.is_untouched(address):
                 self.open(address)
-            # A button that ends the request also ends the page's other forms.
+            # A button that closes the resident's request also removes the page's other forms, so
+            # text typed into those may be lost.
             gone = set(others) - set(self.browser.run("tester.listOthers('')"))
             missing = [text for text in missing if typed[text] not in gone]
         if missing and path.startswith("/counter"):
@@ -162,14 +172,17 @@ class InputTest(StageTest):
         return True
 
     def name_place(self, path):
-        """Each of the phones' forms and each ledger is a place, but no single record."""
+        """Returns a name for the page's area of the site. Each form for phones and each ledger is
+        an area of its own, but a single record is not."""
         if not path.startswith("/counter"):
             return "/T" if path.startswith("/T/") else path
         steps = path.partition("?")[0].split("/")
         return self.staff.walk.blur("/".join(steps[:5])), "?open=" in path
 
     def try_page(self, path, prelude=None):
-        """Returns the buttons that an earlier press took away, or whose boxes it changed."""
+        """Fills in the page's text boxes and presses each button that has not been tried yet.
+        Returns the buttons that could not be tried, because an earlier press removed them or
+        changed their boxes."""
         boxes, left = self.prepare(path, prelude), []
         if not boxes and not self.browser.value("!!document.querySelector('.photo-field')"):
             return left
@@ -177,7 +190,8 @@ class InputTest(StageTest):
         new = [button for button in self.list_buttons() if (beside, button) not in self.pressed]
         for i, button in enumerate(new):
             now = self.prepare(path, prelude) if i else boxes
-            # A phone's page gets no second round, so it is tried with the boxes that it has now.
+            # A page for phones is not retried in a later round, so it is tried with the boxes that
+            # it has now.
             is_ready = now == boxes or not path.startswith("/counter")
             if is_ready and self.try_button(path, button, now):
                 self.pressed.add((beside, button))
@@ -195,7 +209,8 @@ class InputTest(StageTest):
     # ---- finding the pages ----
 
     def name_forms(self, page):
-        """Returns the same for pages whose forms the same code has made, and None without text."""
+        """Returns a key that is equal for pages whose forms the same code has made, or None if the
+        forms have no text box."""
         forms = [form for form in list_forms(page) if part_of(form) != "-filter"]
         if not any(map(has_text, forms)):
             return None
@@ -205,8 +220,8 @@ class InputTest(StageTest):
         return frozenset(map(self.staff.key, forms))
 
     def find_pages(self, reader, *starts):
-        """Returns one page for each name_forms, with that name. It leaves out a form that is
-        opened on top of itself, because the two copies share one draft."""
+        """Returns one page for each key that name_forms gives, with that key. It leaves out a form
+        that is opened on top of itself, because the two copies share one draft."""
         walk, pages = Walk(self.station, *starts), {}
         for path in walk:
             page = reader.get(path)
@@ -222,7 +237,8 @@ class InputTest(StageTest):
         self.press(self.list_buttons()[-1])
 
     def try_joining(self, path):
-        """A neighbour has reported the same. She types only when she is offered to join."""
+        """Tests the report form at `path` when a neighbour has already reported the same problem.
+        The text is typed only after the page has offered to join that report."""
         self.open(path)
         self.send_bare()
         if self.browser.value("location.pathname.startsWith('/T/')"):
@@ -233,7 +249,8 @@ class InputTest(StageTest):
             self.try_page(path, self.send_bare)
 
     def try_an_added_child(self, session):
-        """Her page then has two forms whose boxes have the same names."""
+        """Books the session, adds a second child, and tests the booking's page, which then has two
+        forms whose text boxes have the same names."""
         self.fill(session, self.prepare(session, None))
         self.press(self.list_buttons()[-1])
         slip = self.browser.value("location.pathname")
@@ -290,7 +307,8 @@ class InputTest(StageTest):
         self.judge(10)
 
     def test_a_party(self):
-        """The heating form asks for the flat in words, and the repairer must get them."""
+        """Checks that the flat's address, which the heating form asks for as free text, reaches the
+        outside repairer to whom the request is passed."""
         others = Others(self, self.staff)
         page = self.manager.get("/counter/new/request/property")
         self.staff.send(page, find_form(page, "f.a.flat"), **{"f.a.what": "heating"})
@@ -312,7 +330,8 @@ class InputTest(StageTest):
             "SELECT ticket FROM request WHERE %s ORDER BY op" % OPEN)]
 
     def try_desk(self, pages):
-        """Returns the pages that need another round."""
+        """Signs in and tests these staff pages. Returns those that could not be tested completely,
+        and need another round at a fresh station."""
         self.open("/counter")
         self.browser.run("badge.value = %s; pin.value = %s; pin.form.submit()"
                          % (json.dumps(self.station.badge), json.dumps(self.station.pin)))
@@ -325,7 +344,8 @@ class InputTest(StageTest):
         self.browser.resize((1366, 768))
         requests = self.list_requests()
         found = list(self.find_pages(self.manager, *requests, *self.manager.list_starts()).items())
-        # The buttons of a request's own page take its other pages away, so those come first.
+        # The order is reversed, because the buttons on a request's main page make its other pages
+        # disappear.
         chosen = found[::-1][TURN % DESK_STRIDE::DESK_STRIDE]
         self.counts["pages"] = len(chosen)
         left = self.try_desk(dict(chosen))
@@ -333,7 +353,8 @@ class InputTest(StageTest):
             self.browser.clear_cookies()
             self.station.hub.stop()
             self.open_station(self.enterContext(Stage(self.begins)))
-            # Some requests get other numbers at each station.
+            # Some requests get different ticket numbers at each fresh station, so the paths of the
+            # remaining pages are translated.
             before, requests = requests, self.list_requests()
             renamed = dict(zip(before, requests))
             left = self.try_desk({renamed.get(path, path): key for path, key in left.items()})

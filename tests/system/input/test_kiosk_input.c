@@ -22,11 +22,11 @@ static struct {
     char all[MARKERS_MAX][MARKER_SIZE], boxes[MARKERS_MAX][CONTENT_ID_SIZE];
     size_t n;
     int made, forms, presses, at_press, sent;
-    bool has_own_place; /* She gives the place in words. */
+    bool has_own_place; /* Whether the visitor types the place in her own words. */
     bool is_at_review;
 } typed;
 
-/* ---- the eyes and the finger of walk_forms.c ---- */
+/* ---- reading and tapping for walk_forms.c ---- */
 
 static bool ends_plainly(const char *text)
 {
@@ -34,7 +34,8 @@ static bool ends_plainly(const char *text)
     return found != nullptr && str_equal(found, "ABC");
 }
 
-/* The walk types "ABC" into every text box. Two more letters make that a marker. */
+/* Called for each screen of the automatic walk, which types "ABC" into every text box. Adds two
+ * more letters to such a text, to make it a unique marker. */
 void walk_see(struct walk *walk)
 {
     const struct draw_list *list = app_frame(&walk->world->app);
@@ -82,7 +83,8 @@ static bool turn_to(struct world *world, const char *id)
     return has(world, id);
 }
 
-/* At the review it stops the walk, by showing it the screen at which it ends. */
+/* Taps a control for the automatic walk through a form. On the review screen it does not submit,
+ * but stops the walk by pretending that the result screen was reached. */
 bool walk_tap(struct walk *walk, const char *what)
 {
     struct world *world = walk->world;
@@ -98,7 +100,9 @@ bool walk_tap(struct walk *walk, const char *what)
 /* ---- one visit ---- */
 
 struct answer {
-    int field, option; /* -1: none */
+    /* The indexes of the form's question and of the option to choose there, or -1 for no
+     * preference. */
+    int field, option;
 };
 
 static bool fill(struct walk *walk, const struct request_kind *kind, struct answer answer)
@@ -127,7 +131,7 @@ static bool fill(struct walk *walk, const struct request_kind *kind, struct answ
     return true;
 }
 
-/* Goes back until she has passed so many buttons that send, and presses the next one. */
+/* Goes back through the form, skips `passed` buttons that submit it, and presses the next one. */
 static bool press_button(struct world *world, int passed, char id[CONTENT_ID_SIZE])
 {
     while (app_location(&world->app)->screen != SCREEN_REQUEST &&
@@ -183,7 +187,8 @@ static bool try_button(struct walk *walk, const struct request_kind *kind, struc
     return true;
 }
 
-/* The first visit files a report, which later visits are offered to join. */
+/* Fills in the form once for each button that can submit it. The first visit files a report, which
+ * later visits are offered to join. */
 static void try_buttons(struct walk *walk, const struct request_kind *kind, struct answer answer)
 {
     (void)str_copy(walk->way, sizeof walk->way, kind->id);

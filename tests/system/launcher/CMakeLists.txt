@@ -19,7 +19,8 @@ yizhan_long_tests(launcher launcher_browser launcher_demo launcher_demo_parts
   launcher_script_errors)
 yizhan_test_seconds(30 launcher launcher_browser launcher_demo)
 
-# In CI, demo_page shows the demo in a browser.
+# These tests are labelled `extra`, which leaves them out of the usual long run, because demo_page
+# already shows the demo in a browser in CI.
 yizhan_extra_tests(launcher_browser launcher_demo)
 
 foreach(release 12 13)

@@ -46,7 +46,7 @@ class FreshDebian:
         subprocess.run(["chroot", self.root, "chown", "-R", USER + ":", CLONE], check=True)
 
     def _install(self, suite):
-        """Debian's official image is of the same variant."""
+        """Debian's official image uses the variant minbase too."""
         subprocess.run(["mmdebstrap", "--quiet", "--mode=root", "--variant=minbase",
                         "--include=sudo", "--dpkgopt=force-unsafe-io", suite, self.root,
                         root_folder.mirror(), root_folder.security_source(suite)],
@@ -60,8 +60,8 @@ class FreshDebian:
         (self.root / "etc/sudoers.d" / USER).write_text(USER + " ALL=(ALL) NOPASSWD: ALL\n")
 
     def enter(self, shared=()):
-        """Returns the start of a command that runs as root in the folder, which also has the
-        shared folders of this machine. Its mounts end with it."""
+        """Returns a command prefix that runs a command as root in the fresh Debian's chroot, with
+        this machine's `shared` folders mounted there. The mounts end with the command."""
         steps = [["mount", "-t", "proc", "proc", "%s/proc" % self.root],
                  ["mount", "--rbind", "/dev", "%s/dev" % self.root],
                  ["mount", "-t", "tmpfs", "tmpfs", "%s/dev/shm" % self.root],
@@ -72,7 +72,8 @@ class FreshDebian:
                 "chroot", str(self.root)]
 
     def as_user(self, line, env=()):
-        """Returns a command that runs this line in the user's shell, in the clone."""
+        """Returns a command that runs the shell command `line` as USER in the chroot, in its clone
+        of the repository."""
         return [*self.enter(), "setpriv", "--reuid", USER, "--regid", USER, "--init-groups",
                 "--reset-env", "env", "--chdir", CLONE, "LANG=C.UTF-8",
                 *("%s=%s" % one for one in dict(env).items()), "bash", "-c", line]

@@ -14,7 +14,7 @@ import urllib.request
 from checkout import PATIENCE_S, ROOT
 from running_demo import RunningDemoTest
 
-import ending  # running_demo knows where these are
+import ending  # Importing running_demo has put these modules on the search path.
 from paths import BIN
 from stage import Display
 
@@ -38,7 +38,8 @@ class RestartTest(RunningDemoTest):
         return done.stdout
 
     def publish(self, content):
-        """Renames a tile and adds a notice. A dated load is a publication, as the studio's is."""
+        """Renames a tile and adds a notice. They are loaded with --until, which makes them a
+        publication like one from the content editor."""
         edited = self.folder / "edited"
         shutil.copytree(content, edited)
         menus = edited / "demo/menus.yaml"
@@ -62,7 +63,8 @@ class RestartTest(RunningDemoTest):
         self.start_demo("--empty")
         samples = self.panel("scanner")
         self.publish(self.run_folder / "content")
-        for _ in range(2):  # the second time, a load has followed the publication
+        # In the second round, the content has been loaded again since the publication.
+        for _ in range(2):
             self.stop_demo()
             before = self.content("series")
             self.let_days_pass(28)
@@ -81,7 +83,8 @@ class RestartTest(RunningDemoTest):
         self.assertEqual(self.ctl("revisions"), revisions, "nothing new, so nothing is loaded")
 
     def test_a_state_from_before_the_demo_page(self):
-        """It has kiosk-config itself in force, no staff, and none of the demo's own files."""
+        """Simulates a run folder from before the demo page existed: its hub has kiosk-config itself
+        as content, no staff, and none of the demo's own files."""
         self.run_folder.mkdir(parents=True)
         self.ctl("load", ROOT / "kiosk-config", "--yes")
         self.publish(ROOT / "kiosk-config")
@@ -124,7 +127,8 @@ class OwnDisplayTest(RunningDemoTest):
         self.assertEqual(self.launcher.wait(PATIENCE_S), 0)
 
     def test_the_kiosk_is_full_screen_and_the_scanner_reaches_it(self):
-        self.assertEqual(self.tree.size, (1280, 760))  # The bar has the rest.
+        # The demo's button bar takes the rest of the window's height.
+        self.assertEqual(self.tree.size, (1280, 760))
         self.assertEqual(self.panel("screen"), {"in_page": False})
         self.scan(self.panel("scanner")["staff"][0]["badge"])
         self.wait_screen("sign_in")

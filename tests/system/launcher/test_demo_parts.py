@@ -14,7 +14,7 @@ from merge import merge_folders, merge_text  # noqa: E402
 from panel_phone import TEMPLATES  # noqa: E402
 from slip_decoder import SlipDecoder, UnknownCommand  # noqa: E402
 
-# 16 by 2 dots. The second row looks like the command to cut.
+# A band of 16 by 2 dots, whose second row has the same bytes as the command to cut.
 BAND = b"\x1dv0\x00\x02\x00\x02\x00" + b"\x80\x01\x1d\x56"
 JOB = b"\x1b@" + BAND + BAND + b"\x1bd\x06\x1dVB\x18\x1bB\x02\x03"
 
@@ -65,7 +65,8 @@ class PhoneTest(unittest.TestCase):
     def test_the_wording_is_the_manuals(self):
         manual = (ROOT / "assets/manual/technicians/messages.md").read_text(encoding="utf-8")
         wordings = dict(re.findall(r"^\| `(\w+)` \| [^|]+ \| `(.+)` \|$", manual, re.MULTILINE))
-        del wordings["phone_code"]  # The demo sends no confirmation codes.
+        # The demo has no template for the SMS that verifies a phone number, because it sends none.
+        del wordings["phone_code"]
         self.assertEqual(TEMPLATES, wordings)
 
 

@@ -61,7 +61,7 @@ class PlainCMakeTest(unittest.TestCase):
         self.assertLessEqual(downloading, self.list_enabled_tests(YIZHAN_PREPARED="1"))
         self.assertEqual(plain & (as_root | downloading), set())
 
-        self.configure("-DYIZHAN_DEBUGGER=OFF")  # as the launcher does
+        self.configure("-DYIZHAN_DEBUGGER=OFF")  # The launcher ./yizhan passes this option too.
         self.assertEqual(self.list_levels(), ["-O1", "-g1"])
 
     def test_an_old_compiler_is_refused(self):

@@ -1,7 +1,7 @@
 add_test(NAME image_settings
   COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_image_settings.py)
 
-# The hub is the optimised one from which the launcher has made the packages.
+# This test uses the optimised hub in build/release, from which ./yizhan has made the packages.
 add_test(NAME machine
   COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_machine.py
     ${PROJECT_SOURCE_DIR}/build/packages)

@@ -1,4 +1,5 @@
-"""The cases of test_machine.py, in their order. Each begins by making the state that it needs."""
+"""The cases of test_machine.py, in the order in which they run. Each begins by making the state
+that it needs."""
 
 import array
 import base64
@@ -22,7 +23,8 @@ RECENT_DEVICES = {
     "N150 graphics": ("8086:46D4", "03sc00", "i915",
                       "i915/adlp_dmc_ver2_16.bin i915/tgl_guc_70.bin i915/tgl_huc.bin"),
     "N150 sound": ("8086:54C8", "04sc03", "snd_hda_intel", "intel/sof/sof-adl-n.ri"),
-    # This driver names only rtw8852b_fw-1.bin, but also takes the older format.
+    # This driver declares only the firmware rtw8852b_fw-1.bin, but also loads this file of the
+    # older format.
     "RTL8852BE": ("10EC:B852", "02sc80", "rtw89_8852be", "rtw89/rtw8852b_fw.bin")}
 CASES = {}
 
@@ -98,7 +100,8 @@ def wait_booked(station, kiosk):
 
 
 def book_and_look(station, kiosk):
-    """The touches and the picture must be turned alike."""
+    """Books a place by touch, and reads the QR code from the monitor's picture. Both work only if
+    the touch input and the picture are rotated alike."""
     width, height = kiosk.settled().size
     check_equal(width < height, kiosk.rotation in ("left", "right"))
     code = book_place(station, kiosk)
@@ -148,7 +151,9 @@ def boot(station):
 
 @case
 def recent_devices(station):
-    """QEMU has none of them. Mesa need not know them while no program loads one of its drivers."""
+    """Checks that the image has drivers and firmware for RECENT_DEVICES, none of which QEMU
+    emulates. It also checks that no program loads a Mesa driver, so that Mesa need not support
+    these devices."""
     kiosk = running(station)
     for pci_id, kind, driver, firmware in RECENT_DEVICES.values():
         alias = "pci:v0000%sd0000%ssv00000000sd00000000bc%si00" % (*pci_id.split(":"), kind)
@@ -236,7 +241,8 @@ def sound(station):
 
 @case
 def sound_device(station):
-    """Device 3 of the kernel's dummy card takes the place of HDMI."""
+    """Checks the settings SOUND_CARD and SOUND_DEVICE. Device 3 of the kernel's dummy sound card
+    stands in for an HDMI output."""
     kiosk = enrolled(station)
     conf = settings.alsa_conf({"SOUND_CARD": "1", "SOUND_DEVICE": "3"})
     kiosk.shell("modprobe snd-dummy index=1 pcm_devs=4; udevadm settle; "
@@ -263,7 +269,8 @@ def printer(station):
 
 
 def plug_monitor(kiosk, state):
-    """Only a udev rule can mark the event as the driver would."""
+    """Simulates plugging or unplugging the monitor. A udev rule adds HOTPLUG=1 to the event, as the
+    real driver would, because there is no other way to set it."""
     kiosk.shell("""mkdir -p /run/udev/rules.d; cd /sys/class/drm
         echo 'SUBSYSTEM=="drm", ENV{HOTPLUG}="1"' >/run/udev/rules.d/10-test.rules
         udevadm control --reload; card=$(echo card?)
@@ -303,7 +310,7 @@ def wrong_rotation(station):
 
 @case
 def rotations(station):
-    """The case second_machine has the fourth."""
+    """Tests three values of the setting ROTATE. The case second_machine tests the fourth."""
     kiosk = enrolled(station)
     for value, kiosk.rotation in (("180", "upside-down"), ("right", "right"), ("none", "none")):
         restart_with(kiosk, "ROTATE=" + value)
@@ -313,7 +320,8 @@ def rotations(station):
 
 @case
 def power_cut(station):
-    """The booking is still unsent. Meanwhile somebody makes a mistake in the settings."""
+    """The power fails while a booking is still unsent. Meanwhile a wrong setting is written to the
+    disk."""
     kiosk = enrolled(station)
     kiosk.shell("ip -n ap link set uplink down")
     ticket = visit.ticket_of(book_place(station, kiosk))
@@ -324,7 +332,8 @@ def power_cut(station):
     check_in("(I4)", kiosk.shell("cat /run/yizhan-image-faults"))
     wait_booked(station, kiosk)
     check_equal(identity_of(kiosk), station.identity)
-    kiosk.shell("mcopy -o -i /dev/sda1 /var/lib/yizhan-image/yizhan.txt ::; sync")  # the repair
+    # This repairs the settings file.
+    kiosk.shell("mcopy -o -i /dev/sda1 /var/lib/yizhan-image/yizhan.txt ::; sync")
 
 
 @case
@@ -350,7 +359,8 @@ def hub_update(station):
 
 
 def publish(station, suite, label, packages):
-    """Puts a suite into the test's mirror, signed with the test's key."""
+    """Puts a Debian suite with these packages into the test's apt mirror, signed with the test's
+    key."""
     top = station.mirror / label.lower()
     indexes = {}
     for component, files in (("main", packages), ("non-free-firmware", [])):
@@ -388,7 +398,8 @@ def list_kernels(kiosk):
 
 @case
 def security_update(station):
-    """A new kernel comes, the running one stays, and an older one goes. Only one is real."""
+    """Checks that an automatic security update installs a new kernel, keeps the running one, and
+    removes an older one. The new and the older one are empty packages."""
     kiosk = enrolled(station)
     real = "linux-image-" + kiosk.shell("uname -r")
     meta, = set(list_kernels(kiosk)) - {real}
@@ -415,7 +426,7 @@ def security_update(station):
     before = kiosk.show("MainPID")
     kiosk.shell("systemctl start --no-block yizhan-image-restart; sleep 5")
     check_equal((kiosk.show("MainPID"), kiosk.settled().screen), (before, "result"))
-    kiosk.wait_for_boot()  # The visit ends by itself.
+    kiosk.wait_for_boot()  # The restart waits until the visit times out.
     check_in("/vmlinuz.old ", kiosk.shell("cat /proc/cmdline"))
     kiosk.until_shell("! grep failed /boot/yizhan.grubenv")
     wait_booked(station, kiosk)
@@ -433,7 +444,8 @@ def power_button(station):
 
 @case
 def second_machine(station):
-    """It boots from a USB stick under Secure Boot, and has a cable and a turned screen."""
+    """The second kiosk boots from a USB stick under Secure Boot, and has a network cable and a
+    rotated screen."""
     if station.identity is None:
         enrolled(station)
     station.kiosks[0].lose_power()

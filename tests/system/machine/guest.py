@@ -47,7 +47,7 @@ def send(panel, *events):
 
 
 def touch(panel, x, y):
-    """The place is given in fractions of the panel's own width and height."""
+    """Touches the panel at (x, y), given in fractions of the panel's own width and height."""
     x, y = round(x * MOST), round(y * MOST)
     send(panel, (EV_ABS, MT_TRACKING_ID, 1), (EV_ABS, MT_X, x), (EV_ABS, MT_Y, y),
          (EV_KEY, BTN_TOUCH, 1), (EV_ABS, ABS_X, x), (EV_ABS, ABS_Y, y))
@@ -69,7 +69,9 @@ def make_gadget(number, function, attributes):
 
 
 def read_paper(printer, paper):
-    """A blocked read would never wake after a replug; each poll queues the buffers anew."""
+    """Collects the printed bytes in `paper`, and answers status queries. It polls with select,
+    which queues the USB buffers anew each time, because a blocked read would never wake after the
+    printer is plugged in again."""
     while True:
         if select.select([printer], [], [], 0.1)[0]:
             data = os.read(printer, 8192)
@@ -87,7 +89,7 @@ def be_printer(paper):
                 os.set_blocking(printer.fileno(), False)
                 read_paper(printer.fileno(), paper)
         except OSError:
-            pass  # It is unplugged.
+            pass  # The device is unplugged.
         time.sleep(0.1)
 
 

@@ -1,6 +1,7 @@
 #!/bin/sh
-# Runs in the virtual kiosk before NetworkManager. It hides one of two simulated radios, and the
-# network card that leads to the test's switch, in a network namespace. There they are an access point.
+# Runs in the virtual kiosk before NetworkManager, and builds a Wi-Fi access point for it. For that
+# it moves one of two simulated radios, and the network card that leads to the test's switch, into a
+# separate network namespace.
 set -eux
 tools=${0%/*}
 export LD_LIBRARY_PATH="$tools/lib/x86_64-linux-gnu:$tools/usr/lib/x86_64-linux-gnu"

@@ -28,7 +28,8 @@ import virtual  # noqa: E402
 import visit  # noqa: E402
 from roots import run  # noqa: E402
 
-roots.LIMIT_S = 3600  # Making the image is one command.
+# The time limit for one command is raised, because a single command makes the whole image.
+roots.LIMIT_S = 3600
 ADDRESS = "10.77.0.1"
 NETWORK, PASSWORD = "yizhan-test", "Station-2468"
 ACCESS_POINT = ("hostapd", "iw", "libnl-3-200", "libnl-genl-3-200", "libnl-route-3-200")
@@ -38,7 +39,7 @@ SECONDS_1900_TO_1970 = 2208988800
 
 
 def tell_time(line):
-    """An SNTP server, after RFC 4330."""
+    """Serves the time on the UDP socket `line`, as an SNTP server (RFC 4330)."""
     while True:
         question, asker = line.recvfrom(512)
         now = struct.pack("!Q", int((time.time() + SECONDS_1900_TO_1970) * 2 ** 32))
@@ -56,7 +57,8 @@ def read_drawn_code(text):
 
 
 class Station:
-    """The image and the access point's programs are made only if the folder lacks them."""
+    """The test's surroundings of the virtual kiosks. Their disk image and the access point's
+    programs are built only if `folder` lacks them."""
 
     def __init__(self, folder, packages):
         self.folder, self.key = folder, folder / "key"

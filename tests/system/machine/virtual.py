@@ -17,8 +17,9 @@ from roots import run
 FIRMWARE = pathlib.Path("/usr/share/OVMF")
 WIDTH, HEIGHT = 1280, 720
 DISK_BYTES = 8 << 30
-ANSWER_LIMIT_S = 1800  # for an emulated machine on a busy computer
-# These give the place on the panel of a point of the picture, in fractions of width and height.
+ANSWER_LIMIT_S = 1800  # The limit is long enough for an emulated machine on a busy computer.
+# For each rotation, maps a point of the picture to its place on the touch panel, in fractions of
+# width and height.
 ON_PANEL = {"left": lambda x, y: (y, 1 - x), "right": lambda x, y: (1 - y, x),
             "upside-down": lambda x, y: (1 - x, 1 - y), "none": lambda x, y: (x, y)}
 PLAIN_KEYS = dict(zip(" -=./,;\n", "spc minus equal dot slash comma semicolon ret".split()))
@@ -40,7 +41,9 @@ BARE_MACHINE = ["qemu-system-x86_64", "-machine", "q35", "-nodefaults", "-displa
 
 
 def choose_accelerator(folder):
-    """/dev/kvm can exist and still be unable to run the firmware, as in some virtual machines."""
+    """Returns QEMU's options for KVM if a trial boot works with it, and otherwise for software
+    emulation. /dev/kvm can exist and still be unable to run the firmware, as in some virtual
+    machines."""
     log = folder / "kvm.log"
     log.write_text("")
     probe = stage.spawn([*BARE_MACHINE, "-accel", "kvm", "-cpu", "host", "-serial", "stdio",
@@ -55,7 +58,8 @@ def choose_accelerator(folder):
         print("QEMU uses KVM", flush=True)
         return ["-accel", "kvm", "-cpu", "host"]
     print("QEMU uses software emulation, because KVM does not work here", flush=True)
-    # The guest's clock counts its instructions, so a busy computer cannot stretch a scanner's keys.
+    # The guest's clock counts its instructions, so a busy host cannot lengthen the gaps between the
+    # simulated scanner's keystrokes.
     return ["-accel", "tcg", "-cpu", "qemu64", "-icount", "shift=2", "-rtc", "clock=vm"]
 
 
@@ -76,12 +80,12 @@ class Disk:
         return run("mtype", "-i", self.fat, "::" + name)
 
     def add_settings(self, *lines):
-        """A technician does this with Notepad."""
+        """Appends lines to the settings file, as a technician would with Notepad."""
         run("mcopy", "-o", "-i", self.fat, "-", "::yizhan.txt",
             given="\r\n".join([*self.read_fat("yizhan.txt").splitlines(), *lines, ""]))
 
     def read_initrd(self, name):
-        """Returns the unpacked archive that follows the processors' microcode."""
+        """Returns the initrd's unpacked archive, which follows the processors' microcode."""
         copy = self.path.with_name("initrd")
         run("debugfs", "-R", f"dump {name} {copy}", f"{self.image}{self.root_offset}")
         content = copy.read_bytes()
@@ -89,7 +93,8 @@ class Disk:
                               input=content[content.index(b"\0" + ZSTD_MAGIC) + 1:]).stdout
 
     def add_agent(self):
-        """This unit and --inspect are all that the test adds. Its programs are on another disk."""
+        """Adds to the disk a systemd unit that starts the test's agent, and the kiosk option
+        --inspect. The test changes nothing else there: the agent's programs are on another disk."""
         unit = self.path.with_suffix(".service")
         unit.write_text(AGENT_UNIT)
         run("debugfs", "-w", "-f", "-", f"{self.path}{self.root_offset}", given=(
@@ -180,7 +185,7 @@ class VirtualKiosk(stage.Kiosk):
         return output.strip()
 
     def sleep(self, seconds):
-        """These are seconds of the guest's clock."""
+        """Waits this many seconds by the virtual machine's clock."""
         self.ask("sleep", seconds)
 
     def until(self, holds, what, seconds=120):
@@ -197,7 +202,7 @@ class VirtualKiosk(stage.Kiosk):
     def show(self, name):
         return self.shell(f"systemctl show --value --property={name} yizhan-kiosk")
 
-    # ---- the person ----
+    # ---- the user's actions ----
 
     def settled(self):
         return Tree(self.until(lambda: self.ask("inspect"), "the kiosk's screen"))
@@ -222,12 +227,14 @@ class VirtualKiosk(stage.Kiosk):
                      **{"hold-time": hold_ms})
 
     def type(self, text):
-        """QEMU plays the keys by the guest's clock. That clock jumps with the computer's while the
-        guest is idle, so the guest is kept busy. QEMU queues only about 80 capitals."""
+        """Types the text on the virtual USB keyboard. QEMU times the keys by the guest's clock,
+        which jumps with the host's while the guest is idle, so the guest is kept busy. QEMU queues
+        only about 80 capitals, so the text is sent in two parts."""
         chords = [("shift", key.lower()) if key.isupper() else ("shift", SHIFTED_KEYS[key])
                   if key in SHIFTED_KEYS else (PLAIN_KEYS.get(key, key),) for key in text]
         self.shell("chrt --idle 0 sh -c 'while :; do :; done' >/dev/null 2>&1 & echo $! >/run/busy")
-        self.press("unmapped", hold_ms=300)  # The other keys are queued meanwhile.
+        # Holds down a key without effect, so that the text's keys are queued meanwhile.
+        self.press("unmapped", hold_ms=300)
         for chord in chords[:70]:
             self.press(*chord)
         self.sleep(1.2)

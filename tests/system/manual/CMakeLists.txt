@@ -1,4 +1,4 @@
-# The manual, held against the programs that it speaks of.
+# These tests compare the manual with the programs that it describes.
 add_test(NAME manual_editors
   COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_editors.py)
 set_tests_properties(manual_editors PROPERTIES

@@ -15,7 +15,8 @@ ROOT = Path(__file__).resolve().parents[3]
 BIN = Path(os.environ["YIZHAN_BIN"]).resolve()
 MANUAL = ROOT / "assets/manual"
 PAGES = [ROOT / "README.md", *sorted(MANUAL.rglob("*.md"))]
-# A command line begins a line or a code span, and ends with it or at a comment.
+# Matches a command line in the manual. It begins a line or a code span, and ends with that line or
+# span, or at a comment.
 COMMAND = re.compile(
     r"(?:^ *|`)(yizhanctl [a-z]+|yizhan-hub|yizhan-kiosk|\./yizhan [a-z]+)(?= |`|$)([^`#\n]*)",
     re.MULTILINE)
@@ -36,7 +37,8 @@ def usage(command):
 
 class Commands(unittest.TestCase):
     def test_both_languages_install_with_the_same_commands(self):
-        """The fleet test runs the English tutorial's commands."""
+        """tests/system/fleet runs the English tutorial's commands, so the Chinese tutorial only has
+        to have the same ones."""
         english, chinese = ([command for command, _ in tutorial.read_commands(lang)]
                             for lang in ("en", "zh"))
         self.assertEqual(english.count("reboot"), 2)

@@ -7,7 +7,8 @@ MANUAL = pathlib.Path(__file__).resolve().parents[3] / "assets/manual"
 PAGES = {"en": MANUAL / "tutorial.md", "zh": MANUAL / "technicians/tutorial.md"}
 # These differ on every run: a badge, a recovery code, a station's id, and any other number.
 VARYING = re.compile(r"YZB-\S+|(?:\w{4}-){7}\w{4}|\bs[0-9a-f]{4}\b|[-+]?\d+", re.ASCII)
-ESCAPE = re.compile(r"\x1b(?:\[[\d;?]*[A-Za-z]|[78])")  # apt draws a progress bar with these.
+# Matches the terminal escape sequences with which apt draws its progress bar.
+ESCAPE = re.compile(r"\x1b(?:\[[\d;?]*[A-Za-z]|[78])")
 
 
 def read_commands(lang):
@@ -27,7 +28,7 @@ def mask(line):
 
 
 def find_missing(shown, printed):
-    """Returns the first shown line that was not printed in its order, or None. A line with only an
-    ellipsis marks an omission."""
+    """Returns the first of the tutorial's output lines, `shown`, that does not occur in order in
+    the real output, `printed`, or None. A line with only an ellipsis marks an omission."""
     rest = map(mask, ESCAPE.sub("", printed).splitlines())
     return next((line for line in shown if line not in ("", "…") and mask(line) not in rest), None)

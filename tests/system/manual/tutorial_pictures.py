@@ -24,7 +24,8 @@ FRAME = ("-bordercolor", "#999", "-border", "1")
 
 class TutorialPictures(WizardTest):
     def store(self, name, *arguments):
-        """A small palette and no date keep the file small; both packages install it."""
+        """Stores a picture of the tutorial with a small palette and without a date. That keeps the
+        file small, because the hub's and the kiosk's packages both install it."""
         subprocess.run(["convert", *arguments, "+repage", "-strip", "+dither", "-colors", "48",
                         "-quality", "90", "PNG8:%s/%s-%s.png" % (PICTURES, name, self.lang)],
                        check=True, timeout=PATIENCE_S)
@@ -77,7 +78,8 @@ class TutorialPictures(WizardTest):
         self.hub, self.typed = Hub(self.stage, content=str(empty), counter=True), 0
         self.stage.hubs.append(self.hub)
         said = self.hub.ctl("setup", "--name", "王站长", "--address", self.hub.url)
-        self.hub.start().ctl("backup", "backup.db")  # An installed hub does this by itself.
+        # An installed hub makes its backups by itself, so the test makes one by hand.
+        self.hub.start().ctl("backup", "backup.db")
         self.browser = self.open_browser()
         self.sign_in(self.browser, stations.Station(self.hub, said))
         if self.lang == "en":
@@ -97,7 +99,8 @@ class TutorialPictures(WizardTest):
         return read_codes(pathlib.Path(shot).read_bytes()).strip()
 
     def take_the_enrolments(self):
-        """Returns the second kiosk, which is first shown the code of the first."""
+        """Enrols two kiosks and takes pictures of that. Returns the second kiosk, which first scans
+        the enrolment code that the first kiosk has already used."""
         first, second = self.start_bare_kiosk("first"), self.start_bare_kiosk("second")
         self.choose_language(first)
         waiting, code = self.shoot(first), self.make_code()

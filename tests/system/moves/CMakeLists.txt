@@ -3,7 +3,7 @@ target_link_libraries(moves_walk PRIVATE flags PUBLIC web_browser store_fixture 
 
 yizhan_test(test_request_moves SOURCES test_request_moves.c LINKS moves_walk)
 yizhan_long_tests(test_request_moves)
-# Together the parts cover every start, however many there are.
+# The 36 parts together cover every starting state, however many there are.
 foreach(part RANGE 1 36)
   add_test(NAME request_moves_all_${part} COMMAND ${YIZHAN_OPTIMISED}/test_request_moves all ${part}/36)
   yizhan_extra_tests(request_moves_all_${part})

@@ -1,4 +1,5 @@
-/* Compares what all surfaces tell of each slip, and which buttons they offer. */
+/* Compares what the kiosk, the phone page and the staff pages say about each ticket, and which
+ * buttons they offer. */
 #include <jansson.h>
 
 #include "base/str.h"
@@ -117,8 +118,9 @@ static const char *list_times(struct walk *walk, const struct ticket_description
     return all;
 }
 
-/* A kiosk does not keep a retired form. Offline it treats its requests as confidential, and so
- * tells nothing of an outside party, an agreed visit, an arrival or a reply. */
+/* Returns whether an offline kiosk hides details of this request that the hub shows. A kiosk does
+ * not keep a form that was removed from the content, so offline it treats that form's requests as
+ * confidential, and shows no outside repairer, agreed visit, staff arrival or reply. */
 static bool hides_details(struct walk *walk, int slip)
 {
     struct ticket_view view = walk_read_slip(walk, walk->hub, slip);
@@ -132,7 +134,8 @@ static bool hides_details(struct walk *walk, int slip)
            catalogue_find_request(store_catalogue(walk->hub), view.programme) == nullptr;
 }
 
-/* Each step that has not happened yet has an empty ring. */
+/* Checks the progress list on the phone's page: each step that has not happened yet must have an
+ * empty ring. */
 static void compare_progress(struct walk *walk, int slip)
 {
     const struct ticket_description *told = describe(walk, slip, walk->hub);
@@ -251,7 +254,9 @@ static struct sheet read_export(struct walk *walk)
     return book.n > 0 ? book.sheets[0] : (struct sheet){};
 }
 
-/* A statement must be a static string, because the database finds it again by its address. */
+/* An SQL query for whether a request was settled in time, where the condition `came` also counts as
+ * in time. It is a macro because the database layer caches a statement by the address of its
+ * string, which must be static. */
 #define JUDGE_TIME(came)                                                                           \
     "SELECT CASE WHEN r.closed_at <= p.due_at OR " came " THEN '按时' ELSE '晚了' END"             \
     " FROM request r JOIN request_promise p ON p.op = r.op WHERE r.ticket = ?1"
@@ -282,7 +287,7 @@ static void compare_exports(struct walk *walk, int slip, const struct sheet *she
     walk_expect(walk, slip, "the resident's copy", walk_read_copy(walk, slip, "request"),
                 request_say(LANG_ZH, &view.status, TOLD_RESIDENT));
     if (walk_select(walk, slip, "SELECT merged_into FROM request WHERE ticket = ?1")[0] != '\0') {
-        return; /* A duplicate is no work of its own. */
+        return; /* A request that was merged as a duplicate does not count as separate work. */
     }
     char due[MINUTE_TEXT_SIZE] = "";
     if (view.due_at != 0) {
@@ -292,7 +297,8 @@ static void compare_exports(struct walk *walk, int slip, const struct sheet *she
                 request_say(LANG_ZH, &view.status, TOLD_STAFF));
     walk_expect(walk, slip, "the workbook's due time", find_cell(sheet, ticket, MSG_REQUESTS_DUE),
                 due);
-    /* The urgency stays whatever the content says later, but a reopening makes a new promise. */
+    /* A request's urgency stays the same whatever the content says later. It is not checked after a
+     * reopening or a reclassification, which set a new time limit. */
     if (walk_select(
             walk, slip,
             "SELECT kind FROM ticket_event WHERE ticket = ?1 AND kind IN('reopen', 'reclassify')")
@@ -311,7 +317,8 @@ static void compare_exports(struct walk *walk, int slip, const struct sheet *she
     }
 }
 
-/* The name of a button follows `mark`. */
+/* Checks that the test's table of moves has every button that this surface shows for the ticket. In
+ * the markup, a button's name follows the text `mark`. */
 static void check_all_walked(struct walk *walk, int slip, enum walk_surface surface,
                              const char *mark)
 {
@@ -319,7 +326,7 @@ static void check_all_walked(struct walk *walk, int slip, enum walk_surface surf
          at = strstr(at, mark)) {
         at += strlen(mark);
         const char *name = FORMAT("%.*s", (int)strcspn(at, "\""), at);
-        /* 知道了 is no move of the ticket, and told_news.c presses it. */
+        /* The button 知道了 ("seen") does not change the ticket, and told_news.c tests it. */
         bool is_known = str_equal(name, "seen") ||
                         strstr(walk->table->unwalked, FORMAT(" %s ", name)) != nullptr;
         for (const struct walk_move *move = walk->table->moves; move->name != nullptr; move++) {

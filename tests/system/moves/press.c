@@ -1,4 +1,5 @@
-/* Finds a move's button on its surface, and presses it. */
+/* Performs a test move (one user action) by finding its button on the kiosk, the phone page or the
+ * staff page, and pressing it. */
 #include <assert.h>
 #include <stdlib.h>
 
@@ -59,7 +60,9 @@ static const char *open_page(struct walk *walk, enum walk_surface surface, int s
     const char *ticket = walk->tickets[slip];
     bool is_booking = walk->table->subject == OF_BOOKINGS;
     struct job job;
-    phone->client++; /* One address would reach its limit. */
+    /* Each HTTP request comes from a new client address, because a single one would reach its rate
+     * limit. */
+    phone->client++;
     if (surface == ON_WEB) {
         return walk_look(walk, FORMAT("/%s/%s%s", is_booking ? "slip" : "matter", ticket, suffix));
     }
@@ -111,7 +114,9 @@ static const char *make_new_text(struct walk *walk)
 
 /* ---- pages ---- */
 
-/* Returns NULL if the page lacks the field or that choice. */
+/* Returns the value to send for the form field `name`, or NULL if the page lacks the field or that
+ * choice. In `value`, "#" stands for a new text, "@N" for the ticket number of slip N, and "*" for
+ * the last value that the page offers. */
 static const char *fill_field(struct walk *walk, const char *html, const char *name,
                               const char *value)
 {
@@ -222,8 +227,9 @@ static int64_t count_stopped_jobs(const struct walk *walk)
                   op_kind_word(OP_JOB_STOP));
 }
 
-/* The state that the kiosk shows before the hub has heard must be the one that the hub then gives,
- * unless the hub goes on to stop a job whose party has left the content. */
+/* Submits an op at the kiosk and syncs. The ticket's state that the kiosk shows before syncing must
+ * be the one that the hub then gives, unless the hub goes on to stop a job whose partner
+ * organisation is no longer in the content. */
 static void send_from_kiosk(struct walk *walk, struct intent *intent, int slip)
 {
     struct test_kiosk *kiosk = &walk->home.world.kiosks[0];
@@ -295,7 +301,8 @@ static int count_in(const char *html, const char *text)
 
 static void check_accepted(struct walk *walk, int slip, int64_t last_op)
 {
-    /* The hub tries a promotion after every change, and refuses it if no place is free. */
+    /* `promote` ops are not counted: the hub tries to promote a waiting visitor after every change,
+     * and refuses that if no place is free. */
     int ops = 0;
     struct query *row = db_query(
         store_db(walk->hub),

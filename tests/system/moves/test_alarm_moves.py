@@ -34,19 +34,23 @@ UNANSWERED = "还没有人回话|还不知道有没有人看到|正在发通知"
 
 
 class State(typing.NamedTuple):
-    phase: str  # waiting, linked, going, overdue, there or closed
+    phase: str  # The alarm's phase: waiting, linked, going, overdue, there or closed.
     who: str = ""
-    has_waited: bool = False  # The visit of the last visitor who pressed has ended.
+    # Whether the kiosk's visit by the last person who pressed the emergency button has ended.
+    has_waited: bool = False
 
 
 def list_moves(state, source):
-    """Yields the name of a Story's method, the member who makes that move, and the next state."""
+    """Yields each action that is possible in this state of the alarm: the name of its method in
+    Story, the staff member who performs it, and the next state."""
     phase, who, has_waited = state
 
     def to(next_phase, member=""):
         return State(next_phase, member, has_waited)
 
-    if source.is_cry:  # Nobody has to go anywhere, so the taking ends it.
+    # An alarm raised by typed words about danger to a life needs no staff to go anywhere, so taking
+    # it ends it.
+    if source.is_cry:
         yield "close", "wang", to("closed", "wang")
         yield "take_request", "li", to("closed", "li")
         yield "wait", "", State("waiting", "", True)
@@ -88,7 +92,8 @@ def list_moves(state, source):
 
 
 def list_orders(source, state=State("waiting"), seen=frozenset()):
-    """A move that returns to an earlier state is made, and then the alarm is closed."""
+    """Yields every sequence of actions that leads from `state` to a closed alarm. After an action
+    that returns to an earlier state, the alarm is closed at once, so that no sequence loops."""
     for name, member, after in list_moves(state, source):
         step = (state, name, member, after)
         if after.phase == "closed":
@@ -101,7 +106,7 @@ def list_orders(source, state=State("waiting"), seen=frozenset()):
 
 
 def cover(orders):
-    """Returns few orders that still make each move in each phase."""
+    """Returns a small set of move sequences that still makes each move in each phase."""
     def moves(order):
         return {(state.phase, name, member == state.who) for state, name, member, _ in order}
     missing, chosen = set().union(*map(moves, orders)), []
@@ -121,12 +126,15 @@ def find_region(page, pattern):
 
 
 class Story:
-    """The moves and the views of one alarm."""
+    """Performs actions on one alarm, and checks what the staff pages, the messages and the kiosk
+    show of it."""
 
     def __init__(self, test, source):
         self.test, self.source, self.hub, self.kiosk = test, source, test.hub, test.kiosk
         self.heard = len(test.hook.messages)
-        self.slips = self.presses = 0  # the desk's slips up to the first press, and later presses
+        # `slips` counts the slips printed at the staff desk up to the first press of the emergency
+        # button, and `presses` counts the later presses.
+        self.slips = self.presses = 0
         known = {row["id"] for row in self.hub.rows("SELECT id FROM alarm")}
         source.raise_alarm(test)
         self.row, = wait_until(lambda: [row for row in self.hub.rows("SELECT * FROM alarm")
@@ -202,7 +210,8 @@ class Story:
 
     @contextlib.contextmanager
     def keep_from_kiosk(self):
-        """The kiosk misses what happens at the hub meanwhile, and is offline afterwards."""
+        """A context in which the kiosk is stopped, so that it misses what happens at the hub.
+        Afterwards the kiosk runs again, but the hub is stopped."""
         self.kiosk.wait_handed_over()
         self.kiosk.stop()
         yield
@@ -236,7 +245,8 @@ class Story:
         self.kiosk.tap("nav.sos")
 
     def press_after_unheard_drop(self, _):
-        """The kiosk does not know that the hub has given up on the taker."""
+        """Presses the emergency button at an offline kiosk, which does not know that the hub has
+        given up waiting for the staff member who took the alarm."""
         with self.keep_from_kiosk():
             self.wait("")
             wait_until(lambda: self.hub.rows("SELECT 1 FROM alarm WHERE id = ? AND taken_at = 0",
@@ -255,7 +265,8 @@ class Story:
         self.close_both()
 
     def close_both(self):
-        """The second alarm rings on when the first has ended."""
+        """Closes two open alarms one after the other, and checks that the second keeps ringing when
+        the first has ended."""
         self.kiosk.wait_handed_over()
         first, second = self.list_open()
         self.test.assertEqual(first, self.row["id"])
@@ -265,7 +276,7 @@ class Story:
         self.press("wang", self.path.replace(first, second) + "/settled", "alarm.end")
 
     def wait(self, _):
-        """Until the hub's next timer for this alarm."""
+        """Advances the clock to the hub's next timer for this alarm."""
         def find_next():
             rows = self.hub.rows("SELECT at FROM due WHERE key LIKE ?", "%" + self.row["id"])
             return rows and min(row["at"] for row in rows) > now and max(row["at"] for row in rows)
@@ -273,7 +284,8 @@ class Story:
         self.test.stage.clocks.pass_s(wait_until(find_next, "a timer") - now + 1)
 
     def press_late(self):
-        """The second responder still has the button that 今天 showed at first."""
+        """A second staff member presses the button to take the alarm on an outdated copy of the
+        start page 今天, loaded when the alarm was new."""
         client = self.test.clients["wang"]
         token = self.test.get("wang", "/counter").forms[0].shown["token"]
         form = next(one for one in self.first_page.forms if one.shown.get("part") == "alarm.take")
@@ -321,7 +333,8 @@ class Story:
         page, headers = self.open_link()
         words = {"linked": f"{name}在路上", "closed": "已经结束"}.get(state.phase, words)
         assert words in re.search("<title>.*?</header>", page, re.DOTALL)[0], "the link's page"
-        # A page with the list of names must not drop the name that has just been chosen.
+        # While the alarm waits, the page of its link lists staff names to choose from. It must not
+        # refresh itself then, because that would drop the chosen name.
         assert ("Refresh" in headers) == (state.phase not in ("waiting", "closed")), "its updates"
 
     def check_kiosk(self, state):
@@ -348,13 +361,16 @@ class Story:
         assert re.search(words, last), last
 
     def check_request(self, state):
-        """The arrival keeps the request's promise that somebody will come."""
+        """For an alarm raised by a resident's request, checks that the request follows it: "taken"
+        while staff are on their way, and "working" once they have arrived, which fulfils its
+        promise that staff will come."""
         if self.source.is_request and state.phase in ("going", "there"):
             row, = self.hub.report("request", ticket=self.row["ticket"])
             assert row["state"] == {"going": "taken", "there": "working"}[state.phase], row
 
     def check(self, state):
-        """Returns the views that do not come to agree with the state."""
+        """Waits for the pages, the messages, the kiosk and the request to agree with `state`.
+        Returns a description of each that still disagrees."""
         views, faults = [self.check_pages, self.check_today, self.check_messages,
                          self.check_kiosk, self.check_request], {}
 
@@ -374,7 +390,7 @@ class Story:
 
 
 class Cry(Story):
-    """A text about danger to a life has no link, and no kiosk shows it."""
+    """An alarm raised by typed words about danger to a life has no link, and no kiosk shows it."""
 
     def close(self, member):
         self.press(member, self.path, "alarm.take")
@@ -395,7 +411,8 @@ def press_sos(test):
 
 
 def call_then_press_sos(test):
-    if test.kiosk.settled().has("idle.continue"):  # The last order may have let time pass.
+    # The previous sequence of moves may have let time pass, so the kiosk may show its idle warning.
+    if test.kiosk.settled().has("idle.continue"):
         test.kiosk.tap("idle.continue")
     test.kiosk.tap("nav.call")
     test.kiosk.wait_handed_over()
@@ -453,7 +470,7 @@ class AlarmMovesTest(StageTest):
         own = stations.start(self.stage, stations.CENTRE)
         self.hub, self.station, self.printer = own.hub, own.id, printer
         self.hub.stop()
-        self.hub.public_url = "https://hub.example"  # Without one, messages have no link.
+        self.hub.public_url = "https://hub.example"  # Without a public URL, messages have no link.
         self.hub.options = ["--phones", "on"]
         self.hub.start()
         folder = pathlib.Path(own.export(), own.id)
@@ -477,7 +494,7 @@ class AlarmMovesTest(StageTest):
         self.kiosk = own.start_kiosk(size=(768, 1024))
 
     def get(self, member, path):
-        """Logins end as the hours pass."""
+        """Gets a page, and signs in again if the login has expired as the hours passed."""
         client = self.clients[member]
         page = client.get(path)
         if b'<body class="staff"' not in page.body:
@@ -486,13 +503,16 @@ class AlarmMovesTest(StageTest):
         return page
 
     def list_slips(self):
-        """Returns the events whose slips the desk's printer has confirmed to the kiosk."""
+        """Returns the kinds of event, such as "call" or "sos", whose slips the staff desk's printer
+        has confirmed to the kiosk as printed."""
         with contextlib.closing(sqlite3.connect(os.path.join(self.kiosk.data, "kiosk.db"))) as db:
             return [event for event, in db.execute(
                 "SELECT event FROM desk_slip WHERE printed_at IS NOT NULL ORDER BY n")]
 
     def play(self, source, order):
-        self.stage.clocks.pass_s(2)  # A sensor's report is new only after the last alarm's end.
+        # The clock is advanced, because a sensor's report raises a new alarm only if it is later
+        # than the last alarm's end.
+        self.stage.clocks.pass_s(2)
         if self.kiosk.settled().screen == "attract":
             self.kiosk.display.hand.tap(384, 20)
         slips = self.list_slips()
@@ -504,7 +524,7 @@ class AlarmMovesTest(StageTest):
             self.assertGreaterEqual(len(self.printer.slips), len(slips))
             story.slips = len(slips)
         for _, name, member, after in order:
-            self.stage.clocks.pass_s(1)  # The hub keeps whole seconds.
+            self.stage.clocks.pass_s(1)  # The hub stores times in whole seconds.
             told.append(" ".join((member, name)))
             getattr(story, name)(member)
             if after.phase in ("going", "there") and after.who != "wang":

@@ -1,5 +1,6 @@
-/* One resident books a class for today and tomorrow, and another waits for today's only place.
- * They, the manager and the editor make pairs of moves. */
+/* One resident books a class for today and tomorrow, and another is on the waiting list for today's
+ * only place. The test tries pairs of actions (moves) by them, the manager and the content
+ * editor. */
 #include <jansson.h>
 
 #include "base/scope.h"
@@ -24,12 +25,13 @@ constexpr int LARGER = 8;
 constexpr int CONFIDENTIAL = 16;
 constexpr int STOPPED = 32;
 
-/* The test's own record of what each holder has read or was told. */
+/* The test's own record of the booking's details as each slip's holder last read or was told
+ * them. */
 static struct terms {
     instant starts_at, ends_at;
     const char *place;
     bool is_off, may_think_off;
-    int unanswered; /* calls */
+    int unanswered; /* The number of unanswered calls to the holder. */
 } known[SLIPS];
 /* Whether the booking was on the waiting list when it was last open. */
 static bool was_waiting[SLIPS];
@@ -39,7 +41,7 @@ static const char *find_place(const struct walk *walk)
     return walk->changes & ELSEWHERE ? "Annexe" : "Foyer";
 }
 
-/* The place of each slip's session, which no longer changes once it has begun. */
+/* The location of each slip's session, which no longer changes once the session has begun. */
 static const char *places[SLIPS];
 
 static const char *find_session_place(struct walk *walk, int slip)
@@ -50,7 +52,8 @@ static const char *find_session_place(struct walk *walk, int slip)
     return places[slip];
 }
 
-/* A retired class keeps the privacy with which it was last published. */
+/* Whether the class is confidential. Once it is removed from the content (STOPPED), it keeps the
+ * setting with which it was last published. */
 static bool is_confidential;
 
 static const char *vary(struct walk *walk)
@@ -92,7 +95,8 @@ static void learn(struct walk *walk, int slip)
 static void begin(struct walk *walk)
 {
     day_number today = day_of_instant(NOW);
-    /* Untold news does not lapse, so that of the earlier histories is taken off the list. */
+    /* Entries on the staff's list of people to notify never expire, so those left by earlier test
+     * sequences are removed. */
     db_run(store_db(walk->hub), "UPDATE holder_terms SET listed_until = 0", "");
     for (int slip = TODAY; slip <= WAITER; slip++) {
         struct intent *intent = walk_make_intent(walk, OP_BOOK, slip);
@@ -124,7 +128,8 @@ static bool press_if_there(struct walk *walk, const char *mark, const char *fiel
     return is_there;
 }
 
-/* move->page marks the form. */
+/* Presses a button on the staff's page for the slip. move->page is a text that identifies the
+ * button's form. */
 static bool press_on_slip(struct walk *walk, const struct walk_move *move, int slip)
 {
     if (strstr(walk_read(walk, ON_WEB, slip), move->page) == nullptr) {
@@ -132,7 +137,8 @@ static bool press_on_slip(struct walk *walk, const struct walk_move *move, int s
     }
     (void)walk_look(walk, FORMAT("/slip/%s", walk->tickets[slip]));
     submit(&walk->browser, move->page, "");
-    /* If her date is still called off, the button was that of the slip's other date. */
+    /* A slip covers two dates. If this date's session is still cancelled, the pressed button
+     * belonged to the other date, and the holder has learnt nothing about this one. */
     struct ticket_view view = walk_read_slip(walk, walk->hub, slip);
     if (status_of(walk, &view) != BOOKING_STATUS_CALLED_OFF) {
         learn(walk, slip);
@@ -175,13 +181,15 @@ static bool press_on_session(struct walk *walk, const struct walk_move *move, in
     return true;
 }
 
-/* The dates of one slip show the same number, so a line of the list is found by its ticket. */
+/* Returns the markup that identifies this booking's row in the list of people to notify. It uses
+ * the ticket's own id, because all dates of one slip display the same number. */
 static const char *mark_line(struct walk *walk, int slip)
 {
     return FORMAT("data-ticket=\"%s\"", walk->tickets[slip]);
 }
 
-/* Staff ring the holder, read out her entry in the list, and record the result move->page. */
+/* Staff phone the booking's holder, read out her entry in the list of people to notify, and record
+ * move->page as the call's result. Returns false if she is not listed. */
 static bool ring(struct walk *walk, const struct walk_move *move, int slip)
 {
     const char *mark = FORMAT("name=\"ticket\" value=\"%s\"", walk->tickets[slip]);
@@ -263,7 +271,8 @@ static const char *summarise(struct walk *walk, const char *word, bool is_offere
                   (long long)starts_at, (long long)ends_at);
 }
 
-/* The holder's and the staff's screens, as a kiosk gets them from this store. */
+/* Checks the booking on the kiosk's screens for its holder and for staff, as read from `store`,
+ * against the summary `expected`. */
 static void compare_kiosk(struct walk *walk, int slip, struct store *store, const char *expected)
 {
     struct ticket_view view = walk_read_slip(walk, store, slip);
@@ -313,7 +322,8 @@ static void compare_pages(struct walk *walk, int slip, const struct ticket_view 
     if (status != BOOKING_STATUS_BOOKED) {
         walk_expect_in(walk, slip, "the booking's staff page", walk_read(walk, ON_WEB, slip), tag);
     }
-    /* A session whose start fell into a retirement has no page, even if the class comes back. */
+    /* A session that began while its class was removed from the content has no page, even if the
+     * class is added again. */
     struct session_plan plan;
     bool is_gone = !booking_has_place(status) && !booking_is_open(status) &&
                    view->starts_at <= NOW &&
@@ -323,7 +333,8 @@ static void compare_pages(struct walk *walk, int slip, const struct ticket_view 
             walk, walk_look(walk, FORMAT("/participants/%s", view->session)), "tr", view->ticket);
         if (status == BOOKING_STATUS_CANCELLED || status == BOOKING_STATUS_LAPSED) {
             walk_expect(walk, slip, "the participants", row, "");
-        } else if (status == BOOKING_STATUS_OVER) { /* Staff can still tick her as having come. */
+            /* Staff can still tick the holder as having come. */
+        } else if (status == BOOKING_STATUS_OVER) {
             walk_expect_in(walk, slip, "the participants", row, "value=\"check_in\"");
         } else {
             walk_expect_in(walk, slip, "the participants", row, tag);
@@ -331,7 +342,8 @@ static void compare_pages(struct walk *walk, int slip, const struct ticket_view 
     }
 }
 
-/* The holder's line in the list of people to tell must have all that she does not know. */
+/* Checks that the holder's row in the staff's list of people to notify names every change of her
+ * booking that she does not know of. */
 static void compare_news(struct walk *walk, int slip, const char *list)
 {
     struct ticket_view view = walk_read_slip(walk, walk->hub, slip);
@@ -347,7 +359,8 @@ static void compare_news(struct walk *walk, int slip, const char *list)
         return;
     }
     if (status_of(walk, &view) == BOOKING_STATUS_CALLED_OFF) {
-        /* Once the session's time has passed, somebody who only waited has missed nothing. */
+        /* Once a cancelled session's time has passed, somebody who was only on its waiting list
+         * need not be told. */
         bool is_moot = view.ends_at <= NOW && was_waiting[slip];
         knows->may_think_off = true;
         walk_expect_int(walk, slip, "the news that it is off", strstr(line, "取消了") != nullptr,

@@ -1,4 +1,5 @@
-/* A resident borrows a wheelchair. She, the manager and the editor make pairs of moves. */
+/* A resident borrows a wheelchair. The test tries pairs of actions (moves) by her, the manager and
+ * the content editor. */
 #include "base/str.h"
 #include "core/i18n/msg/lending.h"
 #include "features/lending/loan_item.h"
@@ -19,7 +20,8 @@ static struct record {
     enum fate fate;
     instant due_at;
 } loan, before;
-/* The page that followed the manager's last move, and the step at which it is up to date. */
+/* The address of the page that followed the manager's last action, which offers to undo it, and the
+ * value of walk->steps at which that page is current. */
 static struct {
     const char *address;
     int64_t step;
@@ -67,7 +69,7 @@ static bool press_at_kiosk(struct walk *walk, const struct walk_move *move, int 
     return true;
 }
 
-/* The move has the name of its button. */
+/* Presses a button on the staff's lending page. The move's name is also its button's value. */
 static bool press_at_desk(struct walk *walk, const struct walk_move *move, int slip)
 {
     bool is_undo = str_equal(move->name, "undo");

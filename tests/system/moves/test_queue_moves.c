@@ -1,4 +1,4 @@
-/* Visitors take numbers and staff call them, while the editor changes the queue. */
+/* Visitors take queue numbers and staff call them, while the content editor changes the queue. */
 #include "base/str.h"
 #include "features/booking/queue.h"
 #include "support/check.h"
@@ -10,7 +10,7 @@ constexpr int OTHER_LETTER = 1;
 constexpr int CLOSED = 2;
 constexpr int REMOVED = 4;
 
-/* The test's own record of the slips. The first `called` have been called. */
+/* The test's own record of the queue tickets. The first `called` of them have been called. */
 static struct {
     struct op_id ops[WALK_SLIPS_MAX];
     int called, last;
@@ -48,7 +48,7 @@ static bool take(struct walk *walk, const struct walk_move *move, int slip)
     return true;
 }
 
-/* Calls the next number, or an earlier one again. */
+/* Calls the next queue number, or an earlier one again. */
 static bool call(struct walk *walk, const struct walk_move *move, int slip)
 {
     if (slip > hall.called || (walk->changes & REMOVED)) {
@@ -71,7 +71,8 @@ static bool call(struct walk *walk, const struct walk_move *move, int slip)
     return true;
 }
 
-/* The hub refuses to remove a queue, or to change its letter, while somebody waits. */
+/* Changes the queue only if it is empty, because the hub refuses to remove a queue or change its
+ * letter while a visitor waits. */
 static bool change_empty_queue(struct walk *walk, const struct walk_move *move, int slip)
 {
     return hall.called == walk->slips && walk_change_content(walk, move, slip);

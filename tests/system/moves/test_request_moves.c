@@ -1,4 +1,5 @@
-/* Two neighbours report the same fault. They, the manager and a repairer make pairs of moves. */
+/* Two neighbours report the same fault. The test tries pairs of actions (moves) by them, the
+ * manager and a repairer. */
 #include <stdio.h>
 #include <string.h>
 
@@ -43,7 +44,9 @@ static const char *vary(struct walk *walk)
                         walk->changes & NO_PARTNER ? "" : PARTNER("estate"));
 }
 
-/* Staff give the request to another system, which then makes the ops that the API would. */
+/* Submits the op for a move that involves an outside system: staff transfer the request to it, or
+ * the system acts on it as it would through the API. Returns false if the move is not possible
+ * now. */
 static bool press_for_system(struct walk *walk, const struct walk_move *move, int slip)
 {
     struct request_status status = walk_read_slip(walk, walk->hub, slip).status;
@@ -80,7 +83,8 @@ static bool press_correct(struct walk *walk, [[maybe_unused]] const struct walk_
     return true;
 }
 
-/* The button is there only while both neighbours wait for one request, and both read the reply. */
+/* Presses the staff's button "reply to all", and checks that both neighbours can read the reply.
+ * The button is there only while both wait for the same merged request. */
 static bool press_reply_all(struct walk *walk, [[maybe_unused]] const struct walk_move *move,
                             int slip)
 {
@@ -190,7 +194,8 @@ static const char *const starts[] = {
     nullptr,
 };
 
-/* A place with typed words is stored whole in the envelope. */
+/* Files the two neighbours' requests. Their location includes typed words, so all of it is stored
+ * with the encrypted personal data. */
 static void begin(struct walk *walk)
 {
     for (int slip = 0; slip < 2; slip++) {
@@ -219,8 +224,8 @@ static void check_place(struct walk *walk, int slip)
     }
 }
 
-/* Once staff have come in time, the figures never count the request as late. Its page does not
- * either, unless a later move has set another limit. */
+/* Checks that a request for which staff arrived in time never counts as late in the statistics. Its
+ * page must not call it late either, unless a later action has set another time limit. */
 static void check_promise(struct walk *walk, int slip)
 {
     const char *is_same_limit = walk_select(
@@ -242,8 +247,8 @@ static void check_promise(struct walk *walk, int slip)
     }
 }
 
-/* A request that still waits shows a reply as its state, until it is reopened or gets a new limit.
- */
+/* Returns whether the request's displayed state is "staff have replied". That is so for a request
+ * that nobody has taken yet, from a reply until it is reopened or reclassified. */
 static bool shows_reply(struct walk *walk, int slip, const char *facts)
 {
     return (str_equal(facts, "filed") || str_equal(facts, "assigned")) &&
@@ -253,8 +258,9 @@ static bool shows_reply(struct walk *walk, int slip, const char *facts)
                   "s", walk->tickets[slip]) != 0;
 }
 
-/* The words are worked out from the job and the op, which the pages do not read for them. Only the
- * resident whose request has the job is asked whether it is mended. */
+/* Checks the words that describe the request's state. The expected words are derived from the
+ * repairer's job and the op, independently of how the pages derive them. Of two merged requests,
+ * only the one that has the job asks its resident whether the fault is mended. */
 static void check_words(struct walk *walk, int slip)
 {
     static const struct {
@@ -304,7 +310,8 @@ static void check_words(struct walk *walk, int slip)
     }
 }
 
-/* The resident is told when the party has given the request back, until the next step. */
+/* Checks that the resident's phone page says that the partner organisation has given the request
+ * back, for as long as that is the request's latest event. */
 static void check_return(struct walk *walk, int slip)
 {
     struct ticket_view view = walk_read_slip(walk, walk->hub, slip);
@@ -315,7 +322,8 @@ static void check_return(struct walk *walk, int slip)
                         str_equal(view.events[view.events_len - 1].kind, JOB_EVENT_BACK));
 }
 
-/* The reply to the sending office can be printed after any move, and has no contact details. */
+/* Checks that the reply sheet, which reports the request's handling to the office that sent it, can
+ * be printed after any move, and has no phone number of the resident. */
 static void check_sheet(struct walk *walk, int slip)
 {
     const char *sheet =
@@ -376,9 +384,9 @@ static void compare(struct walk *walk, int slip)
 
 int main(int argc, char **argv)
 {
-    /* Photos and consents do not move a request, and have tests of their own. The shortcut makes
-     * the same op as "take", and "chased" that of a note. The sheet is only read and makes no op,
-     * so check_sheet opens it. */
+    /* The listed buttons are not pressed by this test. Photos and consents do not change a
+     * request's state, and have tests of their own. "shortcut" makes the same op as "take", and
+     * "chased" that of a note. "sheet" makes no op, and check_sheet opens it. */
     static const struct walk_table table = {content,
                                             moves,
                                             starts,

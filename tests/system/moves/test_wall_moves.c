@@ -1,5 +1,6 @@
-/* A wish, a small work, a donation and a claim are moved by the buttons of their pages.
- * tests/features/wall/test_pairs.c compares such moves with a count of the figures and lists. */
+/* Tests the buttons that change the state of a wish, a small work, a donation and a neighbour's
+ * offer to fulfil a wish, on the pages of the public boards. tests/features/wall/test_pairs.c
+ * checks the statistics and lists after such actions. */
 #include "base/str.h"
 #include "core/domain/request_sql.h"
 #include "core/store/internal.h"
@@ -27,7 +28,8 @@ static const char content[] =
     ROW("matching", "m", ",\"page\":\"p\",\"days\":9,\"forms\":[{\"request\":\"gift\"}]");
 /* clang-format on */
 
-/* move->page is the path of a posting's form, and move->fields the button. */
+/* Presses a button on the staff page of the ticket's entry on a public board. move->page is the end
+ * of the form's path, and move->fields the button's value. */
 static bool press_on_wall(struct walk *walk, const struct walk_move *move, int slip)
 {
     struct posting posting;

@@ -1,6 +1,7 @@
-/* walk_told FOLDER STATION FIRST_SEED COUNT plays the histories of these seeds on the content in
- * FOLDER. test_told.py makes that content. Half as many histories of visits follow, and with a
- * further argument "visits" it plays only these. With "news" it plays only those of told_news.h. */
+/* walk_told FOLDER STATION FIRST_SEED COUNT plays a random sequence of booking actions for each of
+ * these seeds, on the content in FOLDER, which test_told.py makes. Half as many sequences about
+ * agreed home visits follow (told_visits.h), and with a further argument "visits" it plays only
+ * these. With "news" it plays only those of told_news.h. */
 #include "system/moves/told.h"
 
 #include <assert.h>
@@ -25,7 +26,8 @@ constexpr int MOVES = 30;
 constexpr int TRIES = 200;
 constexpr int TEMPLATES_MAX = 128;
 
-/* The wizard's events, and what a manager might make of them. Each takes place every day. */
+/* The events to book: copies of the setup wizard's event `like`, with the JSON `changes` that a
+ * manager might make. Each takes place every day. */
 static const struct variant {
     const char *id, *like, *changes;
 } variants[] = {
@@ -68,7 +70,8 @@ static void add_variant(struct content *content, const struct content_row *like,
         (struct content_row){like->kind, variant->id, arena_strdup(&content->arena, text)};
 }
 
-/* The test's kiosk and staff belong to the station "demo", so the wizard's station gets that id. */
+/* Reads the content in `folder`, and adds the `variants`. The wizard's station is renamed to
+ * "demo", because the test's kiosk and staff belong to that station. */
 static void read_content(struct content *content, const char *folder, const char *station)
 {
     struct arena *arena = &content->arena;
@@ -91,7 +94,8 @@ static void read_content(struct content *content, const char *folder, const char
     CHECK_INT(content->n, n + VARIANTS);
 }
 
-/* The test takes the messages from the outbox itself, so nothing is sent to this address. */
+/* Adds a provider of text messages. The test takes the messages from the outbox itself, so nothing
+ * is sent to the provider's address. */
 static void add_provider(struct store *hub)
 {
     struct channel_template chosen[TEMPLATES_MAX];
@@ -148,7 +152,8 @@ void told_pass(struct told *told, instant seconds)
     memset(walk->pages, 0, sizeof walk->pages);
 }
 
-/* Each history has a day of its own, and begins ninety minutes before its session. */
+/* Resets the test for a new sequence of moves. Each sequence has a day of its own, and begins
+ * ninety minutes before its session. */
 static void begin(struct told *told)
 {
     struct walk *walk = &told->walk;
@@ -204,7 +209,8 @@ static void play(struct told *told)
             walk->history = before;
             continue;
         }
-        /* The hub gives out the places of absent parties some seconds after the kiosk's sync. */
+        /* Time passes in two steps, because the hub gives away the places of no-shows only some
+         * seconds after the kiosk has synced. */
         told_pass(told, 1);
         told_pass(told, NOW > told->starts_at ? 21 : 1);
         told_read_all(told);

@@ -11,34 +11,40 @@
 #define FORMAT(...) arena_printf(&told->walk.phone.arena, __VA_ARGS__)
 #define NOW (told->walk.home.world.clock.wall)
 
-/* What one page, slip or text says. A time of 0 means that it names none. */
+/* The booking's terms as one page, slip or text message states them. A time of 0 means that it
+ * names none. */
 struct terms {
     enum booking_status status;
     instant comes_at, limit_at;
-    bool is_own_time; /* comes_at is called her own time, and not the session's. */
+    /* Whether comes_at is presented as the holder's own time, rather than the session's start. */
+    bool is_own_time;
     int32_t seats;
     bool offers_cancel;
 };
 
 struct holder {
-    struct terms page, page_before; /* her page after and before the last move */
-    /* The earliest time and limit that she was shown while she had no turn, or 0. */
+    struct terms page, page_before; /* The holder's ticket page after and before the last move. */
+    /* The earliest arrival time and deadline that the holder was shown while she had no time slot,
+     * or 0. */
     instant early_time, early_limit;
-    bool is_by_phone;     /* She has booked on a phone. */
-    int32_t resized_from; /* the smallest party that she has changed on a phone, or 0 */
-    bool is_outdated;     /* She has changed her booking since the kiosk went offline. */
-    bool was_promised;    /* An offline kiosk gave her the place. */
-    bool is_unsent;       /* The hub has not heard of her. */
-    int32_t came;         /* if staff have counted fewer people than she booked for */
+    bool is_by_phone; /* Whether the holder booked on a phone. */
+    /* The smallest party size that the holder has changed on a phone, or 0. */
+    int32_t resized_from;
+    /* Whether the holder has changed her booking since the kiosk went offline. */
+    bool is_outdated;
+    bool was_promised; /* Whether an offline kiosk confirmed the holder's place. */
+    bool is_unsent;    /* Whether the booking has not reached the hub yet. */
+    int32_t came;      /* How many people came, if staff have counted fewer than were booked. */
 };
 
-/* What the last move asked for. */
+/* What the simulated user asked for in the last move. */
 struct wish {
-    int slip;        /* -1: it concerned no slip, or was refused */
-    int32_t seats;   /* of a newcomer */
-    bool is_refused; /* The newcomer got no place, and does not wait for one. */
+    int slip;      /* The slip concerned, or -1 if the move concerned no slip or was refused. */
+    int32_t seats; /* The number of seats that a new visitor asked for. */
+    /* Whether the new visitor got neither a place nor a spot on the waiting list. */
+    bool is_refused;
     bool is_by_phone, is_there;
-    bool keeps_start; /* She changed the number of people, and chose no time. */
+    bool keeps_start; /* Whether the holder changed the number of people without choosing a time. */
     bool is_scan, scan_offers_cancel;
 };
 
@@ -50,11 +56,15 @@ struct told {
     bool has_texts, is_offline;
     uint64_t random;
     int64_t seed;
-    int32_t lent; /* places that the kiosk held before the last move */
+    /* How many of the session's places the kiosk held for offline booking before the last move. */
+    int32_t lent;
     struct wish wish;
     struct holder holders[WALK_TICKETS_MAX];
-    int64_t agreements; /* visits that were agreed in the histories of news */
-    unsigned broken;    /* one bit for each rule that the history has broken */
+    /* How many home visits staff have agreed with residents in the random sequences of
+     * told_news.h. */
+    int64_t agreements;
+    /* One bit for each rule of told_rules.c that the current sequence of moves has broken. */
+    unsigned broken;
 };
 
 struct told_move {
@@ -63,13 +73,13 @@ struct told_move {
     /* Returns false, and changes nothing, if the move is not offered. */
     bool (*make)(struct told *told, int slip);
 };
-/* A row without a name ends them. */
+/* The list of moves ends with a row that has no name. */
 extern const struct told_move told_moves[];
 
 /* ---- told.c ---- */
 
 int32_t told_pick(struct told *told, int32_t least, int32_t most);
-/* Timers run, and the kiosk syncs unless it is offline. */
+/* Advances the clock. The hub's timers run, and the kiosk syncs unless it is offline. */
 void told_pass(struct told *told, instant seconds);
 
 /* ---- told_reading.c ---- */
@@ -77,12 +87,13 @@ void told_pass(struct told *told, instant seconds);
 struct terms told_read_words(struct told *told, const char *words);
 /* Notes what the holder has just been shown. */
 void told_show(struct told *told, int slip, const struct terms *terms);
-/* Reads every holder's page, and delivers the texts that are due. */
+/* Reads every holder's ticket page, and delivers the SMS messages that are due. */
 void told_read_all(struct told *told);
 
 /* ---- told_rules.c ---- */
 
-/* Prints the history the first time that it breaks a rule. */
+/* Checks all rules. The first time that each is broken, prints the sequence of moves that led
+ * there. */
 void told_check(struct told *told);
 
 #endif

@@ -1,4 +1,5 @@
-/* What visitors and staff do in a history. */
+/* The actions (moves) of visitors and staff from which told.c builds its random sequences of
+ * bookings. */
 #include "base/str.h"
 #include "support/check.h"
 #include "system/moves/told.h"
@@ -33,11 +34,13 @@ static bool begin_newcomer(struct told *told, bool is_there)
     told->wish.seats = told_pick(told, 1, told->series->bookable.party_max);
     told->wish.is_there = is_there;
     note(told, FORMAT("%d", (int)told->wish.seats));
-    /* The last slip is kept for the time after the start. */
+    /* The test has room for WALK_TICKETS_MAX bookings, and keeps the last one for a booking made
+     * after the session's start. */
     return is_open && told->walk.slips < WALK_TICKETS_MAX - (NOW < told->starts_at);
 }
 
-/* Gives the next slip to the booking that the move has made in this store, if it made one. */
+/* If the move has made a new booking in `store`, records it as the next slip of the test and
+ * returns its holder. Otherwise returns NULL. */
 static struct holder *admit(struct told *told, struct store *store)
 {
     struct walk *walk = &told->walk;
@@ -64,7 +67,8 @@ static struct holder *admit(struct told *told, struct store *store)
     return &told->holders[told->wish.slip];
 }
 
-/* A party of one chooses one of the form's times, or leaves the choice. */
+/* Returns the booking form's fields. A party of one either picks one of the offered times or leaves
+ * the choice open. */
 static const char *fill_form(struct told *told, const char *html)
 {
     const char *turn = told->wish.seats == 1 ? pick_value(told, html, "f.turn") : nullptr;
@@ -87,7 +91,7 @@ static bool book_on_phone(struct told *told, [[maybe_unused]] int slip)
     if (phone_shows(phone, "name=\"phone\"")) {
         phone_send(phone, phone_find_form(phone, "name=\"phone\""), fill_form(told, phone->body));
     }
-    /* She is asked before her party waits, and agrees. */
+    /* The page asks before putting the party on the waiting list, and the visitor agrees. */
     if (phone->location[0] == '\0' && phone_shows(phone, "还没约上")) {
         phone_send(phone, phone_find_form(phone, "name=\"phone\""), fill_form(told, phone->body));
     }
@@ -171,7 +175,8 @@ static bool walk_in(struct told *told, [[maybe_unused]] int slip)
 
 /* ---- holders ---- */
 
-/* Returns NULL unless the hub has her as booked or waiting. */
+/* Returns the slip's page on this surface, or NULL unless the hub has its holder as booked or
+ * waiting. */
 static const char *read_open(struct told *told, enum walk_surface surface, int slip)
 {
     const struct holder *holder = &told->holders[slip];
@@ -182,7 +187,8 @@ static const char *read_open(struct told *told, enum walk_surface surface, int s
                : nullptr;
 }
 
-/* Presses a random one of her page's buttons with this name, and returns its value or NULL. */
+/* Presses a random button with this name on the holder's ticket page, and returns its value or
+ * NULL. */
 static const char *press_on_phone(struct told *told, int slip, const char *name)
 {
     struct phone *phone = &told->walk.phone;
@@ -217,7 +223,8 @@ static bool choose_turn(struct told *told, int slip)
            press_on_phone(told, slip, "turn") != nullptr;
 }
 
-/* The clerk's page may be old, so it asks for any number of people. */
+/* Staff change the size of a party. Any size is tried, even one that is not offered, because a
+ * clerk's page may be out of date. */
 static bool resize_at_desk(struct told *told, int slip)
 {
     int32_t seats = told_pick(told, 1, told->series->bookable.party_max);
@@ -259,7 +266,8 @@ static bool arrive(struct told *told, int slip)
     return true;
 }
 
-/* The screens reach no hub, so the kiosk is offline at least for this visit. */
+/* The holder scans her slip at the kiosk. The test's kiosk screens have no connection to a hub, so
+ * the kiosk is offline at least for this visit. */
 static bool scan(struct told *told, int slip)
 {
     struct walk *walk = &told->walk;

@@ -16,19 +16,22 @@ constexpr int TRIES = 200;
 constexpr int REQUESTS = 3;
 constexpr int DELIVERIES_MAX = 16;
 
-/* What a page says, or what its holder knows. An empty text means that there is no such thing. */
+/* A ticket's details as its page shows them, or as its holder knows them. An empty string means
+ * that the ticket has no such detail. */
 struct sight {
-    const char *state, *time, *place; /* The time of a request is its visit. */
-    const char *due;                  /* its day */
+    const char *state, *time, *place; /* For a request, `time` is that of the agreed visit. */
+    const char *due;                  /* The day on which a request is due. */
     bool is_off, is_offered, is_gone;
     int replies;
 };
 
 struct knower {
     struct sight known, page;
-    instant since;      /* when her page began to differ, or 0 */
-    bool may_have_read; /* that her session was off */
-    bool is_excused;    /* The rules leave it open whether she knows. */
+    instant since;      /* When the holder's page began to differ from what she knows, or 0. */
+    bool may_have_read; /* Whether the holder may have read that her session was called off. */
+    /* Set if the rules in told_news.h do not decide whether the holder knows of the latest change,
+     * so that either is accepted. */
+    bool is_excused;
 };
 
 struct news_walk {
@@ -36,7 +39,8 @@ struct news_walk {
     bool has_requests, is_broken;
     struct walk_move move;
     struct knower all[WALK_TICKETS_MAX];
-    const char *place, *kiosk_place; /* The kiosk has the one from before it went offline. */
+    /* The session's location now, and as the kiosk knew it when it went offline. */
+    const char *place, *kiosk_place;
     instant kiosk_start;
 };
 
@@ -76,7 +80,8 @@ static void read_request(struct news_walk *w, int slip)
     page->due = FORMAT("%.*s", (int)strcspn(due, " "), due);
 }
 
-/* A holder without a place has only the session's hours. */
+/* Updates the record of what the booking's page shows. For a holder who has no seat, the page gives
+ * only the session's hours, and no time of her own. */
 static void read_booking(struct news_walk *w, int slip)
 {
     struct told *told = w->told;
@@ -107,7 +112,7 @@ static bool is_urgent(const struct news_walk *w, const struct knower *one)
     if (w->has_requests) {
         return !str_equal(known->time, page->time);
     }
-    /* A holder who knows that she was refused needs no word when the session changes. */
+    /* A holder who knows that her booking was refused need not be told when the session changes. */
     bool knows_refusal = str_equal(known->state, "refused") && str_equal(page->state, "refused");
     return !page->is_gone && !knows_refusal &&
            (page->is_off
@@ -119,7 +124,8 @@ static bool is_urgent(const struct news_walk *w, const struct knower *one)
 static bool has_news(const struct news_walk *w, const struct knower *one)
 {
     const struct sight *known = &one->known, *page = &one->page;
-    /* While a visit is agreed, the holder waits for the visit and not for the promised day. */
+    /* While a home visit is agreed, the holder waits for that visit, so a change of the request's
+     * due day is no news to her. */
     bool is_dated = page->due[0] != '\0' && page->time[0] == '\0';
     return is_urgent(w, one) ||
            (w->has_requests &&
@@ -184,7 +190,8 @@ static void read_request_text(struct knower *one, const char *name)
     one->known.due = str_equal(name, "request_delayed") ? one->page.due : one->known.due;
 }
 
-/* The last digit of a holder's phone number is her slip. */
+/* Delivers the text messages that are due. The last digit of a holder's phone number is the index
+ * of her slip. */
 static void deliver_texts(struct news_walk *w)
 {
     struct told *told = w->told;
@@ -197,7 +204,8 @@ static void deliver_texts(struct news_walk *w)
         int slip = text->phone[strlen(text->phone) - 1] - '0';
         bool is_ours = strstr(text->phone, FORMAT("%07lld", (long long)told->seed)) != nullptr ||
                        (!w->has_requests &&
-                        str_starts(text->phone, "1380000567")); /* as walk_make_intent has it */
+                        /* walk_make_intent gives every phone number this prefix. */
+                        str_starts(text->phone, "1380000567"));
         if (is_ours && w->has_requests) {
             read_request_text(&w->all[slip], text->template_id);
         } else if (is_ours) {
@@ -213,7 +221,7 @@ static void read_pages(struct news_walk *w)
 {
     struct told *told = w->told;
     bool has_texts = told->has_texts;
-    told->has_texts = false; /* This file reads them. */
+    told->has_texts = false; /* This file reads the text messages itself. */
     if (!w->has_requests) {
         told_read_all(told);
     }
@@ -302,14 +310,15 @@ static void check(struct news_walk *w)
     }
 }
 
-/* ---- moves of anybody ---- */
+/* ---- moves for bookings and requests alike ---- */
 
 static bool is_at_hub(const struct news_walk *w, int slip)
 {
     return slip < w->told->walk.slips && (w->has_requests || !w->told->holders[slip].is_unsent);
 }
 
-/* She touches her page. A page without news has nothing to post. */
+/* The holder opens her ticket's page on a phone and touches it. If the page shows a change that is
+ * new to her, that posts the form "seen", which confirms that she has read it. */
 static bool look_on_phone(struct news_walk *w, int slip)
 {
     struct phone *phone = &w->told->walk.phone;
@@ -324,8 +333,9 @@ static bool look_on_phone(struct news_walk *w, int slip)
     return true;
 }
 
-/* Her code counts only without a badge, and her bare number never does. An answer that is lost on
- * the way is not confirmed, so it tells her nothing. */
+/* The holder looks her ticket up at the kiosk. She counts as told of its changes only if she scans
+ * her slip's QR code with no staff badge in use, and never if she types only the ticket number. If
+ * the hub's response is lost on the way, the kiosk does not confirm it, and she is not told. */
 static bool ask_at_kiosk(struct news_walk *w, int slip)
 {
     struct told *told = w->told;
@@ -397,7 +407,8 @@ static bool wait_hours(struct news_walk *w, [[maybe_unused]] int slip)
 
 /* ---- moves on bookings ---- */
 
-/* Makes a move of told_moves.c. Its maker reads the result, unless the kiosk is offline. */
+/* Makes one of the moves of told_moves.c. The person who makes it reads the result, unless the
+ * kiosk is offline. */
 static bool make_usual(struct news_walk *w, int slip)
 {
     static const char *const names[] = {"phone",  "desk",        "kiosk", "kiosk",  "kiosk",
@@ -427,7 +438,8 @@ static bool make_usual(struct news_walk *w, int slip)
             one->known.time = text_clock(&told->walk.phone.arena, w->kiosk_start);
         }
         one->known.state = told->holders[slips].was_promised ? "place" : "noted";
-        /* What an offline kiosk says of a class is as old as its timetable. */
+        /* An offline kiosk confirms a class by its own copy of the timetable, which may be out of
+         * date, so it is left open what the holder knows. */
         one->is_excused = told->series->bookable.turn_s == 0 && told->holders[slips].was_promised;
         told_pass(told, 10);
     } else if (is_new || has_rebooked) {
@@ -435,7 +447,7 @@ static bool make_usual(struct news_walk *w, int slip)
         read_pages(w);
         learn(&w->all[is_new ? slips : slip]);
     } else if (str_starts(name, "resize") || str_equal(name, "turn")) {
-        learn(&w->all[slip]); /* She has read the page that refused it. */
+        learn(&w->all[slip]); /* The holder has read the page that refused her move. */
     }
     return true;
 }
@@ -490,14 +502,16 @@ static bool reply(struct news_walk *w, int slip)
     const char *mark = "name=\"move\" value=\"reply\"";
     bool is_made =
         strstr(walk_look(walk, FORMAT("/matter/%s", walk->tickets[slip])), mark) != nullptr;
-    if (is_made) { /* walk_press takes no text of the caller's choosing. */
+    /* The form is sent directly, because walk_press cannot send a text of the caller's choosing. */
+    if (is_made) {
         submit(&walk->browser, mark, FORMAT("text=reply%dhere&move=reply", page->replies + 1));
     }
     page->replies += is_made;
     return is_made;
 }
 
-/* Staff agree a visit with the holder on the phone. The history ends before the visit's day. */
+/* Staff phone the holder and agree on a home visit. The test's sequence of moves ends before the
+ * visit's day. */
 static bool agree(struct news_walk *w, int slip)
 {
     struct told *told = w->told;
@@ -531,7 +545,8 @@ static bool work_on(struct news_walk *w, int slip)
     if (!press(w, slip, steps[i].kind, steps[i].fields)) {
         return false;
     }
-    /* A merge, and a visit that was agreed and is off, change the day without a promise. */
+    /* Merging requests, or cancelling an agreed visit, changes the due day without a new promise to
+     * the holder, so she need not be told. */
     for (int other = 0; other < told->walk.slips; other++) {
         struct knower *one = &w->all[other];
         const char *due = one->page.due;
@@ -550,7 +565,9 @@ static bool work_on(struct news_walk *w, int slip)
 static const struct news_move {
     const char *name;
     bool (*make)(struct news_walk *w, int slip);
-    int weights[2]; /* among bookings, and among requests */
+    /* How likely the move is to be chosen, in sequences about bookings and in sequences about
+     * requests. */
+    int weights[2];
 } moves[] = {
     {"look", look_on_phone, {2, 1}}, {"ask", ask_at_kiosk, {2, 2}},
     {"ring", ring, {5, 4}},          {"wait", wait_hours, {1, 4}},
@@ -617,7 +634,8 @@ static void choose_session(struct news_walk *w)
     w->place = FORMAT("%s", text_in(plan.where, LANG_ZH));
 }
 
-/* The next history begins with an empty list. */
+/* Withdraws or cancels all tickets, so that the next sequence of moves begins with an empty list of
+ * people to notify. */
 static void clear_up(struct news_walk *w)
 {
     struct told *told = w->told;

@@ -9,7 +9,8 @@
 
 #include "system/moves/told.h"
 
-/* Plays a history of bookings for an even seed, and one of requests for an odd one. */
+/* Plays a random sequence of actions on bookings if told->seed is even, and on requests if it is
+ * odd. */
 void told_news_play(struct told *told);
 
 #endif

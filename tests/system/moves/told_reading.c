@@ -1,4 +1,5 @@
-/* Reads pages, slips and texts as their holder does. */
+/* Extracts a booking's status, times and seats from the text of its page, slip or SMS, as its
+ * holder would read them. */
 #include <stdlib.h>
 
 #include "base/str.h"
@@ -29,7 +30,8 @@ static const char *strip_markup(struct told *told, const char *html)
     return words;
 }
 
-/* Returns the first time of day that closely follows `at`, or 0. */
+/* Returns the first clock time (H:MM) within NEAR_BYTES of the text position `at`, as an instant on
+ * the session's day, or 0 if there is none. */
 static instant read_clock(const struct told *told, const char *at)
 {
     const char *colon = at != nullptr ? strchr(at, ':') : nullptr, *hour = colon;
@@ -45,7 +47,8 @@ static instant read_clock(const struct told *told, const char *at)
                : instant_of_day(day_of_instant(told->starts_at), (int32_t)minutes * MINUTE_S);
 }
 
-/* Finds a message by the words before its first value. */
+/* Returns where the translated `message` occurs in `words`, or NULL. Only its text before the first
+ * placeholder is searched for. */
 static const char *find_message(struct told *told, const char *words, enum msg message)
 {
     const char *text = text_get(LANG_ZH, message);
@@ -96,7 +99,8 @@ static struct terms read_page(struct told *told, int slip)
     return terms;
 }
 
-/* The last digit of a holder's phone number is her slip. */
+/* Reads a text message as its holder does. The last digit of her phone number is the index of her
+ * slip. */
 static void read_text(struct told *told, const struct messaging_message *message)
 {
     int slip = message->phone[strlen(message->phone) - 1] - '0';

@@ -16,7 +16,8 @@ static instant find_turn_start(const struct told *told, int32_t turn)
     return told->starts_at + (instant)turn * told->series->bookable.turn_s;
 }
 
-/* Seats a party from this turn on without a gap. Returns false if it does not fit. */
+/* Seats a party in consecutive time slots, starting at the slot `turn`. Returns false if it does
+ * not fit. */
 static bool seat_party(struct room *room, int32_t turn, int32_t seats)
 {
     for (; seats > 0 && turn < room->turns_n && room->load[turn] < room->chairs; turn++) {
@@ -94,7 +95,8 @@ static const char *check_start_is_kept(struct told *told, int slip)
                : nullptr;
 }
 
-/* An absent party may have scanned at the kiosk, and so keeps its places until that has synced. */
+/* Returns whether a party that has not shown up may still hold its places. It keeps them until the
+ * kiosk has synced, because it may have checked in there. */
 static bool may_be_held(const struct told *told)
 {
     bool is_held = false;
@@ -158,7 +160,7 @@ static const char *check_a_place_has_a_turn(struct told *told, int slip)
 
 static const char *check_no_time_is_past(struct told *told, int slip)
 {
-    constexpr int MOVE_S = MINUTE_S; /* The move was made at most so long ago. */
+    constexpr int MOVE_S = MINUTE_S; /* The last move was made at most this many seconds ago. */
     const struct holder *holder = &told->holders[slip];
     const struct terms *was = &holder->page_before, *is = &holder->page;
     bool is_given = booking_is_open(is->status) && booking_has_place(is->status) &&
@@ -191,12 +193,13 @@ static const char *check_a_scan_leaves_cancelling(struct told *told, int slip)
     if (was->status != BOOKING_STATUS_BOOKED || was->comes_at <= NOW + HOUR_S) {
         return nullptr;
     }
-    /* An offline kiosk goes by the time that it knows, so only her page can then offer it. */
+    /* An offline kiosk decides by the booking's time as it last knew it. If the holder has changed
+     * the booking since, only her phone page has to offer to cancel. */
     if (told->wish.slip == slip && told->wish.is_scan && !holder->is_outdated &&
         !told->wish.scan_offers_cancel) {
         return "the kiosk does not offer it";
     }
-    /* A scan at an offline kiosk takes effect when the kiosk is back. */
+    /* A check-in by a scan at an offline kiosk takes effect only when the kiosk is online again. */
     return is->status == BOOKING_STATUS_CHECKED_IN && !is->offers_cancel
                ? "her page does not offer it"
                : nullptr;

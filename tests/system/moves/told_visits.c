@@ -1,7 +1,8 @@
-/* The invariant: an agreed visit stands on the day of the active member who has the request, or on
- * a party's job. Otherwise it is off the resident's page, heads the manager's 今天, and she is to
- * be rung. No closed account knows a password that is still in use, and an owed call-back goes with
- * a hand-over. */
+/* Checks these rules about home visits. An agreed visit is listed in the day's work of the active
+ * staff member who has the request, or on a partner organisation's job. Otherwise it is gone from
+ * the resident's page, heads the manager's start page 今天 (Today), and the resident is listed to
+ * be phoned. No closed staff account knows a password that is still in use to identify the visitor
+ * at the door. A call that is owed to a resident moves with a hand-over of work. */
 #include "system/moves/told_visits.h"
 
 #include <ctype.h>
@@ -17,24 +18,31 @@
 constexpr int SLIPS = 3;
 constexpr int MOVES = 16;
 constexpr int TRIES = 200;
-/* An officer with a grid has another 今天 than the desk's. */
+/* The roles of the test's staff. A community worker with an area (OFFICER) sees a different start
+ * page (今天) from that of desk staff. */
 enum post { OFFICER, GREETER, DEPUTY, POSTS };
 
 struct colleague {
     char id[CONTENT_ID_SIZE], badge[BADGE_CODE_SIZE];
-    const char *words[SLIPS]; /* the last passwords that her pages showed */
+    /* For each request, the home visit's password that this colleague's pages showed last. */
+    const char *words[SLIPS];
 };
 
 struct visits {
     struct told *told;
     struct colleague staff[POSTS];
-    struct walk_move move; /* the one that is being made */
+    struct walk_move move; /* The move that is being made. */
     int hired;
     struct coming agreed[SLIPS];
     const char *leaked[SLIPS];
-    const char *draws[SLIPS];  /* how often the hub had replaced the password when it leaked */
-    const char *known[SLIPS];  /* the password that she was told with the visit; NULL: just now */
-    const char *caller[SLIPS]; /* who owes the call after a bad rating */
+    /* For each password in `leaked`, how often the hub had replaced that request's password when it
+     * leaked. */
+    const char *draws[SLIPS];
+    /* The home visit's password as the resident knows it. NULL means that she was told the current
+     * one just now. */
+    const char *known[SLIPS];
+    /* The staff member who must phone the resident after her bad rating. */
+    const char *caller[SLIPS];
     bool is_broken;
 };
 
@@ -82,7 +90,7 @@ static void dismiss(struct told *told, const char *id)
               OK);
 }
 
-/* With NULL, the manager is signed in. */
+/* Signs this colleague in, or the manager if `who` is NULL. */
 static void sit_down(struct told *told, const struct colleague *who)
 {
     struct walk *walk = &told->walk;
@@ -289,7 +297,9 @@ static void check_held(struct visits *visits, int slip)
     }
 }
 
-/* Texts are not delivered in these histories, so only a station without them is checked. */
+/* Checks that the resident is on the list of people to phone if her visit is on hold (`word` is
+ * NULL) or its password has changed. These tests deliver no SMS, so the check applies only to a
+ * station that sends none. */
 static void check_call(struct visits *visits, int slip, const char *word)
 {
     struct told *told = visits->told;
@@ -311,7 +321,8 @@ static void check_visit(struct visits *visits, int slip)
     bool stands = read_fact(told, page, MSG_TICKET_AGREED) != nullptr;
     bool has_job = READ_COLUMN(told, slip, "r.passed")[0] != '\0';
     struct colleague *owner = find_owner(visits, slip);
-    /* There are few passwords, so a new one may be the same by chance. */
+    /* There are few possible passwords, so a replacement may equal the leaked one by chance. A
+     * match is a failure only if the hub has not replaced the password since the leak. */
     if (word != nullptr && visits->leaked[slip] != nullptr &&
         str_equal(word, visits->leaked[slip]) &&
         str_equal(count_draws(told, slip), visits->draws[slip])) {
@@ -381,7 +392,8 @@ static void file_repair(struct told *told)
     walk->slips++;
 }
 
-/* The next history begins with empty lists. */
+/* Closes all requests and dismisses the test's staff, so that the next sequence of moves begins
+ * with empty lists. */
 static void clear_up(struct visits *visits)
 {
     struct told *told = visits->told;

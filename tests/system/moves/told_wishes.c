@@ -1,5 +1,6 @@
-/* Histories of a wish and of the neighbours who claim it, over some weeks. Slip 0 is the wish, and
- * the last slip is its latest claim. The manager is the wish's officer. */
+/* Plays random sequences of actions, over some weeks, on a wish and on neighbours' offers (claims)
+ * to fulfil it. Slip 0 is the wish, and the last slip is its latest claim. The manager is the staff
+ * member responsible for the wish. */
 #include "system/moves/told_wishes.h"
 
 #include "base/str.h"
@@ -53,7 +54,8 @@ static bool claim(struct walk *walk, [[maybe_unused]] const struct walk_move *mo
     return true;
 }
 
-/* move->value is the wall's step, and move->fields the button on its page. */
+/* Presses a button on the wish's page of the public board. move->value is the index of the board's
+ * progress step, and move->fields the button's value. */
 static bool press_on_wall(struct walk *walk, const struct walk_move *move,
                           [[maybe_unused]] int slip)
 {
@@ -72,7 +74,7 @@ static bool press_on_wall(struct walk *walk, const struct walk_move *move,
     return true;
 }
 
-/* They are made on the latest claim. */
+/* These moves apply to the latest claim. */
 static const struct walk_move moves[] = {
     {"take", ON_WEB, .kind = OP_TAKE},
     {"claim", .press = claim},
@@ -88,7 +90,7 @@ static const struct walk_move moves[] = {
     {0},
 };
 enum { TAKE, CLAIM, AGREE, KINDS = sizeof moves / sizeof moves[0] - 1, DELIVER = KINDS - 2 };
-/* Of each move, and last of waiting. */
+/* The relative chance of each entry of `moves`, followed by that of letting time pass. */
 static const int weights[KINDS + 1] = {12, 12, 4, 2, 2, 1, 3, 1, 1, 1, 6, 5};
 
 static int pick_kind(struct told *told)
@@ -105,11 +107,13 @@ static int pick_kind(struct told *told)
 
 /* ---- rules ---- */
 
-/* What the staff's records say of the latest claim. */
+/* What the hub's records say of the latest offer (claim) by a neighbour to fulfil the wish. */
 struct claim {
     enum request_state state;
     instant due_at, agreed_at;
-    bool holds; /* The wish is neither granted nor back on the wall. */
+    /* Whether the claim still holds: the wish has neither ended nor been reopened to other
+     * neighbours. */
+    bool holds;
 };
 
 static struct claim read_claim(struct walk *walk)
@@ -203,12 +207,15 @@ static void report(struct told *told, unsigned rule, const char *name, const cha
 
 /* ---- what the wisher and the helpers know ---- */
 
-/* The result and the promised day concern only the wisher. */
+/* What one person knows of the wish. `is_closed` and `due_at` concern only the resident who made
+ * the wish. */
 struct knowledge {
     int replies;
     bool is_closed, is_withdrawn;
     instant visit_at, due_at;
-    instant since; /* when a reply, the result or its undoing became news to her, or 0 */
+    /* Since when there has been a reply, a result or its undoing that this person does not know of,
+     * or 0. */
+    instant since;
 };
 
 static struct knowledge read_truth(struct walk *walk, int slip)
@@ -271,7 +278,9 @@ static int count_before(const char *page, const char *end, const char *text)
     return n;
 }
 
-/* A gift that was noted, taken back and noted again leaves the same words twice. */
+/* Checks that the wish's phone page shows each unread reply outside its collapsed section. Returns
+ * a description of the fault, or NULL. A gift that was recorded, taken back and recorded again
+ * leaves the same reply twice, and both must show. */
 static const char *check_unread(struct walk *walk, const struct knowledge *known)
 {
     struct ticket_view view = walk_read_slip(walk, walk->hub, WISH);
@@ -319,7 +328,8 @@ static void post_wish(struct told *told)
     CHECK(walk_press(walk, &moves[CLAIM], WISH));
 }
 
-/* Time mostly passes until shortly after the claim is due. */
+/* Advances the clock: mostly until shortly after the neighbour's claim is due, and otherwise by a
+ * random number of hours. */
 static void wait_hours(struct told *told, const struct claim *claim)
 {
     instant until = claim->due_at > NOW && told_pick(told, 0, 2) > 0
@@ -350,13 +360,14 @@ static void play(struct told *told)
         report(told, 1, "a claim lapses only if nothing came",
                has_waited ? check_lapse(told, &was, &is) : nullptr);
         report(told, 2, "a helper is no resident who waits", check_words(told));
-        if (kind == AGREE) { /* Staff agree it with her on the phone. */
+        /* Staff agree the visit with the claimer on the phone, so she knows of it. */
+        if (kind == AGREE) {
             known[walk->slips - 1].visit_at = is.agreed_at;
         }
         check_knowledge(told, known);
         made++;
     }
-    /* The next history's wish is then the officer's only one. */
+    /* The wish is closed, so that the next sequence's wish is the staff member's only one. */
     (void)walk_press(walk, &moves[DELIVER], WISH);
     for (int slip = 0; slip < walk->slips; slip++) {
         (void)touch_page(walk, slip);

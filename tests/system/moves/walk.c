@@ -134,7 +134,8 @@ static int count_moves(const struct walk *walk)
     return n;
 }
 
-/* A step is a move on a slip, as one number. */
+/* Makes one step, and returns whether it was offered. `step` encodes a move and a slip as one
+ * number. */
 static bool take_step(struct walk *walk, int step)
 {
     int slip = step % WALK_SLIPS_MAX;
@@ -172,7 +173,8 @@ static void begin(struct walk *walk, const char *history)
     }
 }
 
-/* Both steps were just taken for the first time. */
+/* Makes two moves again that were just made for the first time, and compares the kiosk, the phone
+ * and the staff pages before and after. */
 static void repeat_pair(struct walk *walk, int first, int second)
 {
     walk_compare(walk);
@@ -183,7 +185,9 @@ static void repeat_pair(struct walk *walk, int first, int second)
     walk->pairs++;
 }
 
-/* Neighbouring moves are mostly offered together, so they go to different parts. */
+/* Returns whether this pair of a starting state and a move belongs to part walk->part of the run.
+ * Moves that are next to each other in the table are mostly offered together, so they are spread
+ * over different parts. */
 static bool is_in_part(const struct walk *walk, int start, int step)
 {
     return (step / WALK_SLIPS_MAX + 17 * (step % WALK_SLIPS_MAX) + 7 * start) % walk->parts ==
@@ -214,7 +218,8 @@ static void walk_all(struct walk *walk, int start)
     }
 }
 
-/* `which` is NULL, "N" or "K/N". */
+/* Tries all pairs of moves: from every starting state if `which` is NULL, from one if it is "N", or
+ * the K-th of N parts if it is "K/N". */
 static void walk_chosen(struct walk *walk, char *which)
 {
     int64_t only = -1;
@@ -236,7 +241,8 @@ static void walk_chosen(struct walk *walk, char *which)
     CHECK(walk->pairs > 0);
 }
 
-/* Takes a step of the offered move that was pressed least. Returns -1 if none is offered. */
+/* Makes the offered move that has been made least often, and returns it with its slip, encoded as
+ * for take_step. Returns -1 if no move is offered. */
 static int take_rarest_step(struct walk *walk)
 {
     int moves = count_moves(walk);
@@ -252,7 +258,8 @@ static int take_rarest_step(struct walk *walk)
     return -1;
 }
 
-/* Returns -1 if it finds no step that is offered. */
+/* Makes a random offered move, and returns it with its slip, encoded as for take_step. Returns -1
+ * if it finds none that is offered. */
 static int take_random_step(struct walk *walk, uint64_t *seed)
 {
     constexpr int TRIES = 500;

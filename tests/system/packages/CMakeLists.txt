@@ -16,7 +16,8 @@ endforeach()
 yizhan_extra_tests(recogniser_mirror recogniser_install)
 yizhan_root_tests(recogniser_service)
 
-# The self-contained package. The launcher makes the packages for the tests whose names begin with debian11_.
+# These tests cover the self-contained kiosk package, which bundles its libraries. ./yizhan makes
+# the packages for the tests whose names begin with debian11_.
 add_test(NAME package_bundle
   COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_package_bundle.py)
 add_test(NAME debian11_package

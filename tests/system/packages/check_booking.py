@@ -25,7 +25,8 @@ class BookingCheck(unittest.TestCase):
         if LATER:
             self.fetch_later_packages({"yizhan-hub": bare, "yizhan-kiosk": image})
         roots.leave_network()
-        self.net = boxes.Boxes(["hub", "east"]).__enter__()  # ends with the process
+        # The network is removed when the process ends.
+        self.net = boxes.Boxes(["hub", "east"]).__enter__()
         self.hub = HubMachine(FOLDER, "hub", bare, self.net)
         self.kiosk = Terminal(FOLDER, "east", image, self.net)
         self.tickets = []
@@ -84,7 +85,8 @@ class BookingCheck(unittest.TestCase):
         self.assertCountEqual([row["ticket"] for row in rows], self.tickets)
 
     def restart_by(self, action):
-        """The action asks the kiosk to exit when it is idle, and its unit starts it again."""
+        """Calls `action`, which must make the kiosk exit when it is idle, and waits until systemd
+        has started the kiosk again."""
         kiosk, before = self.kiosk, self.kiosk.show("MainPID")
         if kiosk.settled().has("nav.end"):
             kiosk.end_visit()
@@ -110,11 +112,12 @@ class BookingCheck(unittest.TestCase):
         hub.ctl("recovery")
         self.upgrade_machine(hub)
         self.assertTrue(hub.answers())
-        self.book()  # at the older kiosk, with the later hub
+        self.book()  # The hub has been upgraded, and the kiosk that books has not.
         self.check_both_agree()
 
         self.net.unplug("east")
-        self.book()  # which the older kiosk cannot send
+        # The kiosk is unplugged, so this booking is still unsent when the kiosk is upgraded.
+        self.book()
         self.restart_by(lambda: self.upgrade_machine(kiosk))
         self.assertEqual(kiosk.path("/etc/yizhan/kiosk.conf").read_text(encoding="utf-8"), settings)
         self.net.plug("east")

@@ -16,7 +16,8 @@ from debian_archive import Archive
 
 APT = ("apt-get", "-q", "-y", "--no-install-recommends", "-o", "Acquire::Languages=none",
        "-o", "Dpkg::Options::=--force-unsafe-io")
-# A handler for the ELF header of an arm64 program. With F, the kernel opens the emulator at once.
+# A binfmt_misc rule that matches the ELF header of an arm64 program. With the flag F, the kernel
+# opens the emulator as soon as the rule is registered.
 HANDLER = (r":arm64:M::\x7fELF\x02\x01\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x02\x00\xb7\x00"
            r":\xff\xff\xff\xff\xff\xff\xff\x00\xff\xff\xff\xff\xff\xff\xff\xff\xfe\xff\xff\xff"
            r":%s:F")
@@ -58,7 +59,7 @@ class Emulation:
 
 
 class System:
-    """A fresh copy of the root folder, in `folder`."""
+    """A fresh copy of a Debian 11 root file system, in `folder`."""
 
     def __init__(self, arch, folder):
         self.arch, self.root = arch, folder / "debian11"
@@ -81,7 +82,7 @@ class System:
         roots.run("debootstrap", "--foreign", "--arch", self.arch, "--variant=minbase",
                   "--no-merged-usr", "bullseye", self.root, root_folder.mirror(),
                   env=root_folder.proxies())
-        # In a container, debootstrap does not insist on making the devices again.
+        # With container=lxc, debootstrap does not insist on making the device files again.
         self.run("env", "container=lxc", "/debootstrap/debootstrap", "--second-stage")
         self.path("/etc/apt/sources.list").write_text(f"deb {root_folder.mirror()} bullseye main\n")
         root_folder.share_name_lookup(self.root)

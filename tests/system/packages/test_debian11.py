@@ -94,7 +94,8 @@ class Debian11Test(unittest.TestCase):
             env={"SDL_AUDIODRIVER": "alsa", "PATH": roots.ENV["PATH"]})
 
     def hear(self, pipe):
-        """Reads no faster than a loudspeaker plays, because nothing else holds the kiosk back."""
+        """Reads the kiosk's sound from the pipe, and sets has_heard when it is not silent. It reads
+        no faster than a loudspeaker plays, because nothing else slows the kiosk's output."""
         for _ in range(10 * roots.LIMIT_S):
             data = os.read(pipe, 4096)
             if max(array.array("h", data[:len(data) // 2 * 2]), default=0) > 500:
@@ -121,7 +122,8 @@ class Debian11Test(unittest.TestCase):
         kiosk.draw(BIG)
         kiosk.wait(lambda tree: any(tree.node(one).name == "大" for one in tree.ids("candidate.")),
                    "the written character")
-        self.mapped = self.list_mapped()  # The end of the visit unloads the models.
+        # The mapped files are listed now, because the end of the visit unloads the models.
+        self.mapped = self.list_mapped()
         kiosk.end_visit()
 
     def listen(self):
@@ -145,7 +147,8 @@ class Debian11Test(unittest.TestCase):
                             r"cannot be (read|loaded)|cannot read the|unavailable|eSpeak")
 
     def check_a_voice_command(self):
-        """It is a program of Debian 11, and must get nothing of the bundle."""
+        """Checks that the speech synthesiser given with --voice inherits none of the package's
+        bundled libraries, because it is a program of Debian 11."""
         voice = pathlib.Path(self.stage.folder, "say")
         voice.write_text(VOICE)
         voice.chmod(0o755)

@@ -20,7 +20,9 @@ import visit
 from machines import Terminal
 from updating import DATA, UpdatingTest, edit
 
-stage.PATIENCE_S = 600  # The update is twenty times as large as an ordinary one.
+# The time limit is raised, because an update of the self-contained package is twenty times as large
+# as an ordinary one.
+stage.PATIENCE_S = 600
 XORG_UNIT = "yizhan-kiosk-xorg"
 MAKERS_SETTINGS = """Section "Device"
     Identifier "card"
@@ -48,7 +50,8 @@ EndSection
 
 
 class OwnHub(stage.Hub):
-    """The hub is no subject of this test, so it runs from the build without a machine."""
+    """The hub is not under test here, so it runs from the build instead of in a machine of its
+    own."""
 
     def path(self, path):
         return pathlib.Path(self.stage.folder, pathlib.Path(path).name)
@@ -82,7 +85,8 @@ class Debian11UpdatesTest(UpdatingTest):
         roots.run("find", system.path("/var/lib/apt/lists"), "-type", "f", "-delete")
 
         roots.leave_network()
-        self.net = boxes.Boxes(["east"]).__enter__()  # It ends with the process.
+        # The network is removed when the process ends.
+        self.net = boxes.Boxes(["east"]).__enter__()
         content = self.stage.content_with_small_series(capacity=20)
         self.hub = OwnHub(self.stage, content=content, tls="10.77.0.254:8443")
         self.stage.hubs.append(self.hub)
@@ -137,7 +141,8 @@ class Debian11UpdatesTest(UpdatingTest):
             self.assertEqual(line.makefile().read(), "wifi no_manager\n")
 
     def restart_from_the_hub(self):
-        """The program replaces itself, which must lead through the loader again."""
+        """Checks a restart ordered by the hub. The kiosk then replaces its own process, and must go
+        through the bundled dynamic loader again."""
         kiosk = self.kiosk
         file = pathlib.Path(f"/proc/{kiosk.init}/root{kiosk.SOCKET}")
         run, made = kiosk.show("InvocationID"), file.stat().st_ctime_ns
@@ -148,7 +153,8 @@ class Debian11UpdatesTest(UpdatingTest):
         self.assertEqual(kiosk.show("InvocationID"), run)
 
     def go_back(self):
-        """The new version has lost the bundled files, so going back must restore all of them."""
+        """Offers an update that lacks the bundled libraries, and checks that the rollback restores
+        all of them."""
         self.offer(*self.build(lambda tree: shutil.rmtree(tree / "usr/lib/yizhan-kiosk/bundled")),
                    self.kiosk)
         self.wait_status(self.kiosk, "rolled_back")

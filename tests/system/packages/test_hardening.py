@@ -36,18 +36,21 @@ class Hardening(unittest.TestCase):
         offered = list_versions("dpkg-query", "--control-show", "libstdc++6", "symbols")
         for program in programs:
             with self.subTest(program.name):
-                # Debian 12's start files lack the mark of control-flow protection, so the linker
-                # drops it. A small program may have no call that can be fortified.
+                # Two checks are turned off. Debian 12's C start-up files lack the ELF note for
+                # control-flow protection, so the linker drops that note. A small program may have
+                # no call that can be fortified.
                 report = run("hardening-check", "--nocfprotection", "--nofortify", program)
                 self.assertIn("Stack protected: yes", report)
                 self.assertIn("Immediate binding: yes", report)
-                # A kiosk has Debian's libstdc++, and not that of the builder's compiler.
+                # The program may need only symbol versions of Debian's libstdc++, because a kiosk
+                # does not have that of the compiler that built it.
                 self.assertLessEqual(list_versions("objdump", "-T", program), offered)
                 if program.name == "yizhan-hub":
                     self.assertIn("Fortify Source functions: yes", report)
                     if platform.machine() == "x86_64":
-                        # hardening-check knows only the stack probes of alloca, which is unused.
-                        # The probe is "sub rsp; or [rsp]", on eight bytes or on one.
+                        # Stack clash protection is checked by its machine code, because
+                        # hardening-check recognises only the stack probes of alloca, which is
+                        # unused. The probe is "sub rsp; or [rsp]", on eight bytes or on one.
                         probe = rb"\x48\x81\xec\0\x10\0\0(?:\x48\x83|\x80)\x0c\x24\0"
                         self.assertGreater(len(re.findall(probe, program.read_bytes())), 10)
                         endbr64 = b"\xf3\x0f\x1e\xfa"

@@ -1,4 +1,5 @@
-"""yizhan-kiosk-network: its answers, its profiles, and the requests that it refuses."""
+"""Tests the helper yizhan-kiosk-network: its replies, the NetworkManager profiles that it writes,
+and the requests that it refuses."""
 
 import unittest
 
@@ -64,7 +65,8 @@ class HelperTest(unittest.TestCase):
     def test_only_its_own_outdated_profiles_are_deleted(self):
         self.assertEqual(self.join(b"cafe"), "joined")
         (first,) = self.wifi.stored()
-        # A power cut leaves the profile as it was tried.
+        # Simulates a power cut while a network is being tried, which leaves its trial profile
+        # behind. The next join must remove that, but not a profile made by hand.
         tried = self.wifi.read("tried")
         self.assertIn("\nautoconnect=false\n", tried)
         left = "yizhan-00000000-0000-0000-0000-000000000000.nmconnection"

@@ -1,5 +1,5 @@
-"""The parts of the self-contained package that need no root folder: its control files, and its
-display with stand-ins for Xorg and xrandr."""
+"""Tests the parts of the self-contained package that need no Debian root file system: its control
+files, and its display script with stand-ins for Xorg and xrandr."""
 
 import os
 import pathlib
@@ -70,7 +70,8 @@ class ControlTest(unittest.TestCase):
 
 class DisplayTest(unittest.TestCase):
     def start(self, *options, driver="i915", **programs):
-        """Returns the result of a kiosk's run. The display's script must end with it."""
+        """Runs the display's script with these stand-in programs, and returns the result. The
+        script must end when the kiosk does."""
         self.folder = folder = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
         for name, script in {**WORKING, **programs}.items():
             (folder / name).write_text(f"#!/bin/sh\n{script}\n")

@@ -1,4 +1,5 @@
-"""The version and the changelog, from real git repositories, archives and plain copies."""
+"""Tests how the packages' version and changelog are derived from real git repositories, archives
+and plain copies of the source."""
 
 import gzip
 import os

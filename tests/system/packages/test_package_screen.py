@@ -30,7 +30,7 @@ JOURNALCTL = """#!/bin/sh
 """
 NO_GRAPHICS = """00:00:00.031 [ERROR] [backend/drm/drm.c:54] PRIME import not supported
 00:00:00.032 [ERROR] [../cage.c:301] Unable to create the wlroots backend"""
-# It prints its further arguments, and then waits for a signal.
+# A stand-in for the kiosk, which prints its further arguments and then waits for a signal.
 KIOSK = "sh", "-c", 'echo "[$*]"; exec sleep 60', "kiosk"
 OLD_CAGE, NEW_CAGE = " -r\t Rotate the output", " -s\t Allow VT switching"
 
@@ -80,14 +80,16 @@ class ScreenTest(unittest.TestCase):
         self.unseen.unlink(missing_ok=True)
 
     def fail_start(self, log, result="protocol"):
-        """Returns the console's words."""
+        """Simulates a failed start of the kiosk's systemd service with this log, and returns the
+        text that the script writes to the console."""
         self.call("--starting")
         done = self.call("--stopped", LOG=log, SERVICE_RESULT=result)
         self.assertEqual(done.returncode, 0, done.stderr)
         return " ".join(self.console.read_text(encoding="ascii").split())
 
     def start(self, cage, **settings):
-        """Returns cage's options and kanshi's setting."""
+        """Runs the script with `cage` as the help text of the cage compositor, which tells its
+        version. Returns the options given to cage, and the output setting given to kanshi."""
         done = self.call("--run", "printf", "[%s]", "two words", CAGE_HELP=cage, **settings)
         self.assertEqual(done.returncode, 0, done.stderr)
         self.assertIn("[two words]", done.stdout)

@@ -15,7 +15,8 @@ import speech_models
 
 MODEL, COMMIT, XET_HASH = "FunAudioLLM/SenseVoiceSmall", "c" * 40, "a" * 64
 FILES = {"model.pt": b"weights" * 1000, "config.yaml": b"model: SenseVoiceSmall"}
-# The model needs no conversion, so the libraries for that are left out.
+# Python code that runs fetch_model.py with the libraries for model conversion mocked, because this
+# model needs none.
 RUN = """import runpy, sys, unittest.mock
 for name in 'numpy ctranslate2.specs safetensors.numpy tokenizers'.split():
     sys.modules[name] = unittest.mock.Mock()
@@ -99,7 +100,9 @@ class Mirror(unittest.TestCase):
         return server
 
     def fetch(self, has_weights):
-        """The environment is new, because this machine's may already disable Xet."""
+        """Runs fetch_model.py against the local mirror, and returns the result. It gets a fresh
+        environment, because this machine's may already disable Xet, Hugging Face's storage
+        protocol."""
         folder = self.enterContext(tempfile.TemporaryDirectory())
         self.storage, self.model = self.serve(), Path(folder, "model")
         mirror = self.serve(self.storage)

@@ -50,7 +50,8 @@ def make_machine(folder):
     shutil.copytree(speech_models.RECOGNISER, machine.path("usr/share/yizhan-kiosk/recogniser"),
                     dirs_exist_ok=True)
     machine.write("etc/sysusers.d/udev.conf", "g render -\n")
-    machine.write("etc/machine-id", "")  # Without it, systemd would enable every unit.
+    # Without a machine-id file, systemd would enable every unit.
+    machine.write("etc/machine-id", "")
     machine.write("etc/yizhan/kiosk.conf", 'OPTIONS="--hub scan --printer none:"\n')
     subprocess.run([speech_models.prepare_python(), "-m", "pip", "download", "-q", "-d",
                     machine.path("srv/wheels"), "-r", ASSETS / "recogniser/requirements.txt"],

@@ -1,5 +1,6 @@
-"""The installer's verdict on a trial. Its paths lead into a temporary folder, and shell functions
-stand in for the machine. tests/system/fleet runs it with the real systemd and dpkg."""
+"""Tests how the installer judges an update's trial run. Its paths lead into a temporary folder, and
+shell functions stand in for the machine. tests/system/fleet runs it with the real systemd and
+dpkg."""
 
 import pathlib
 import subprocess

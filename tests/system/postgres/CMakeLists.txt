@@ -44,7 +44,7 @@ endforeach()
 add_postgres_test(page_costs 30 ${CMAKE_COMMAND} -E env YIZHAN_BIN=${YIZHAN_OPTIMISED}
   ${python} ${CMAKE_CURRENT_SOURCE_DIR}/test_page_costs.py)
 
-# A part of `./yizhan test --postgres --all`.
+# These tests are a part of what `./yizhan test --postgres --all` runs.
 foreach(name test_feed test_calls test_api_writes test_counter_search)
   add_postgres_test(${name} 20 ${with_server} ${YIZHAN_JOURNEYS}/${name})
 endforeach()
@@ -54,12 +54,14 @@ add_postgres_test(new_station 10 ${with_server} ${python} ${tests}/system/statio
 yizhan_long_programs(prepare_statements test_engines test_result_cache test_equal_histories
   test_cached_pages test_step_costs)
 
-# CI has restores and the intake on SQLite, and standbys in the test of a failover.
+# These tests are labelled `extra`, which leaves them out of the usual long run: CI already tests
+# restores and the staff's entry of requests on SQLite, and standbys in the failover test.
 yizhan_extra_tests(postgres_restore postgres_counter_intake postgres_standbys)
 
 yizhan_sample(postgres_operating a_kiosk_follows_a_move_a_restore_and_the_way_back
   the_reports_are_the_same_and_their_role_sees_nothing_else format_20_is_upgraded no_program_links_libpq)
 yizhan_sample(postgres_failover three_failures)
 
-# In CI, postgres_histories and postgres_operating feed kiosks from PostgreSQL.
+# This test is labelled `extra`, which leaves it out of the usual long run: in CI,
+# postgres_histories and postgres_operating already sync kiosks from PostgreSQL.
 yizhan_extra_tests(postgres_test_feed)

@@ -32,7 +32,8 @@ def statements_in(file, text):
 
 
 def find(root, build):
-    """The types are None where a statement is kept in a table, away from the call that runs it."""
+    """Yields every SQL statement in the sources. Its parameter types are None if the statement is
+    stored in a C array, away from the call that runs it."""
     for entry in json.loads((Path(build) / "compile_commands.json").read_text()):
         source = Path(entry["file"])
         if source.is_relative_to(root / "src") and MAY_HAVE_SQL.search(source.read_text()):

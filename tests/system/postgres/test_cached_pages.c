@@ -27,7 +27,8 @@ constexpr int NAMES_MAX = 256;
 constexpr int HISTORY_DAYS = 20;
 enum { CACHED, PLAIN, SIDES };
 
-/* Each side has a counter of its own, because a counter remembers figures. */
+/* One side of the comparison, with or without the result cache. Each has its own `counter` (the
+ * staff web page), because that caches figures. */
 struct side {
     struct counter_world home;
     struct browser browser;
@@ -36,18 +37,22 @@ struct side {
 
 struct staff_page {
     const char *path, *shape;
-    uint64_t hash, usual_hash; /* of its last text, and of the text before a table was changed */
+    /* Hashes of the page's latest text, and of its text before the test changed a database
+     * table. */
+    uint64_t hash, usual_hash;
     bool runs[STATEMENTS_MAX];
 };
 
 struct scene {
-    struct db_engine engine; /* of the plain reader; first, so that note_statement finds the rest */
+    /* The engine of the uncached reader. It comes first, so that note_statement can cast it to this
+     * struct. */
+    struct db_engine engine;
     const struct db_engine *real_engine;
     struct arena arena;
     struct life *life;
     struct lease *lease;
     struct db *writer;
-    struct store *outsider; /* like yizhanctl, which tells the cache nothing */
+    struct store *outsider; /* A store that writes like yizhanctl, without telling the cache. */
     struct side sides[SIDES];
     char badge[BADGE_CODE_SIZE];
     struct staff_page pages[PAGES_MAX], *open_page;
@@ -76,8 +81,8 @@ static void note_statement(struct query *query, const struct db_value *values, i
     scene->real_engine->start(query, values, n, rows);
 }
 
-/* Returns the status and the text without the login's token. A look at personal data is not
- * recorded, because that would be another commit between the two sides. */
+/* Returns the page's status and text, without the login's token. Access to personal data is not
+ * logged, because that would add a commit between the two sides' readings. */
 static char *read_page(struct scene *scene, struct side *side, const char *path,
                        struct arena *arena)
 {
@@ -112,7 +117,7 @@ static char *read_page(struct scene *scene, struct side *side, const char *path,
     return text;
 }
 
-/* Returns the text that both sides have. */
+/* Checks that the page is the same with and without the cache, and returns its text. */
 static const char *compare_page(struct scene *scene, struct staff_page *page, const char *cause,
                                 struct arena *arena)
 {
@@ -120,7 +125,7 @@ static const char *compare_page(struct scene *scene, struct staff_page *page, co
     scene->comparisons++;
     const char *cached = read_page(scene, &scene->sides[CACHED], page->path, arena);
     if (scene->is_restored && hash_text(HASH_BEGIN, cached) == page->usual_hash) {
-        return cached; /* The plain side had this text with the same rows. */
+        return cached; /* The uncached side has already given this text for the same rows. */
     }
     const char *plain = read_page(scene, &scene->sides[PLAIN], page->path, arena);
     size_t at = 0;
@@ -175,7 +180,8 @@ static void compare_pages(struct scene *scene, const char *table, const char *ca
     scene->seen_commits += is_seen;
 }
 
-/* Paths have the same shape if they differ only in parts with digits, or after the third part. */
+/* Returns the path's shape: the path without its segments that have digits, and without those after
+ * the third. Pages of one shape are treated as alike. */
 static const char *find_shape(const char *path, struct arena *arena)
 {
     const char *shape = "";
@@ -188,7 +194,8 @@ static const char *find_shape(const char *path, struct arena *arena)
     return shape;
 }
 
-/* The guide's pages and the editor's read little but the content, which each store keeps. */
+/* Adds the page's links to the crawl. The guide's and the editor's pages are skipped: they read
+ * little but the content, which each store keeps in memory. */
 static void add_links(struct scene *scene, const char *html)
 {
     static const char mark[] = "<a href=\"/counter";
@@ -206,7 +213,8 @@ static void add_links(struct scene *scene, const char *html)
     }
 }
 
-/* Follows the links of each page that has run a new statement. */
+/* Crawls the staff pages, following the links of each page that has run an SQL statement not seen
+ * before. */
 static void find_pages(struct scene *scene)
 {
     int shown = 0;
@@ -221,7 +229,7 @@ static void find_pages(struct scene *scene)
     CHECK(shown > 60);
 }
 
-/* A change of the member's row can end the logins. */
+/* Signs in again on both sides, because a change of the member's row can end the logins. */
 static void sign_in_both(struct scene *scene)
 {
     for (struct side *side = scene->sides; side < scene->sides + SIDES; side++) {
@@ -239,7 +247,8 @@ static void sign_in_both(struct scene *scene)
 
 /* ---- changes ---- */
 
-/* A sample has every 59th case, and begins with another one at each turn. */
+/* Returns whether to run this case. A sample takes every 59th case, at an offset that sampling_turn
+ * varies. */
 static bool is_chosen(struct scene *scene)
 {
     return (scene->cases++ + sampling_turn()) % (unsigned long)sampling_choose(59, 1) == 0;
@@ -279,8 +288,9 @@ static size_t list_texts(struct scene *scene, const char *sql, const char *param
     "CASE CAST(CAST(atttypid AS regtype) AS text) WHEN 'bigint' THEN " number                      \
     " WHEN 'text' THEN " text " ELSE " bytes " END"
 
-/* A number becomes 0 or 1, which most conditions notice, but keys stay distinct. A ticket's number
- * keeps its length, and a request gets a real state, because pages rely on both. */
+/* SQL that builds an expression for a different value of a column. An integer flips between 0 and
+ * 1, which most conditions notice, but unique keys stay distinct. A ticket number keeps its length,
+ * and a request gets a real state, because pages rely on both. */
 #define OTHER_NUMBER                                                                               \
     "CASE WHEN EXISTS(SELECT 1 FROM pg_index WHERE indrelid = attrelid AND indisunique"            \
     " AND attnum = ANY(indkey)) THEN '%2$I + 10000000'"                                            \
@@ -296,7 +306,8 @@ static const char made_up_row_sql[] =
     "SELECT format('INSERT INTO %s VALUES(%s)', ?1, string_agg(" BY_TYPE(
         "'1'", "'''demo'''", "'sha256('''')'") ", ', ' ORDER BY attnum))" COLUMNS;
 
-/* Every change starts from the same rows, so that an earlier one cannot hide it from the pages. */
+/* Changes the table in several ways, and compares the cached and uncached pages after each. The
+ * rows are restored in between, so that one change cannot hide the next from the pages. */
 static void change_table(struct scene *scene, const char *table)
 {
     struct arena *arena = &scene->arena;
@@ -369,7 +380,8 @@ static int64_t count_ops(struct scene *scene)
     return db_int(scene->writer, 0, "SELECT max(n) FROM op", "");
 }
 
-/* A minute seldom has more than one op. */
+/* Lets the simulation run on, a minute at a time until it makes an op. A minute seldom has more
+ * than one op. */
 static void live_on(struct scene *scene)
 {
     for (int n = sampling_choose(1, 20); n > 0 && check_failures == 0; n--) {
@@ -401,7 +413,8 @@ static struct store *open_store(struct scene *scene, const char *path, enum stor
     return store;
 }
 
-/* The history is lived on SQLite, which is quicker. */
+/* Moves the hub's database to PostgreSQL. The history is first simulated on SQLite, which is
+ * quicker. */
 static void move_hub(struct scene *scene, const char *path)
 {
     char url[LOCATION_URL_SIZE] = "", why[512];

@@ -1,5 +1,6 @@
-/* The same statements give the same results on SQLite and on PostgreSQL.
- * The rest is about what only a server has: round trips, lost connections and the lease. */
+/* Tests that the same statements give the same results on SQLite and on PostgreSQL. It also tests
+ * what only PostgreSQL has: round trips, lost connections and the lease that makes one hub the
+ * leader. */
 #include <assert.h>
 
 #include "base/buf.h"
@@ -192,7 +193,8 @@ static void test_reading_ahead(struct db *db)
     CHECK_INT(end(db), ERR_DB);
 }
 
-/* The second statement depends on the first. Some elements get no rows, and some have a NULL. */
+/* Runs two queries for the value `n`, and appends their results to `out`. The second query depends
+ * on the first. Some values of `n` get no rows, and some a NULL. */
 static void describe_sample(struct db *db, int64_t n, struct buf *out)
 {
     int64_t half = db_int(db, 77, "SELECT n / 2 FROM sample WHERE n = ?1", "i", n);
@@ -255,7 +257,8 @@ static void test_failed_rehearsal(struct db *db)
     CHECK_INT(db_int(db, -1, sql, "i", (int64_t)1), 1);
 }
 
-/* The rest of a transaction must not run by itself on a new connection. */
+/* If the connection is lost during a transaction, the remaining statements must not run outside it
+ * on a new connection. */
 static void test_lost_connection(struct db *db, struct db *other)
 {
     static const char end_sql[] = "SELECT pg_terminate_backend(?1::int, 100000)";
@@ -288,7 +291,7 @@ static void test_lease(const char *path, struct db *other)
     CHECK(!lease_destroy(first));
     CHECK_INT(end(former), ERR_IO);
 
-    begin(former); /* It holds the write lock, as a frozen leader may. */
+    begin(former); /* The former leader holds the write lock, as a frozen leader may. */
     CHECK_INT(lease_take(second, why, sizeof why), OK);
     add(other, 53, "");
     CHECK_INT(end(former), ERR_IO);

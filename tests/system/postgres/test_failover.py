@@ -26,7 +26,8 @@ class FailoverScene(StageTest):
         return server
 
     def start_hub(self, ports, health=200):
-        """A further hub gets the first one's key file, as the manual says."""
+        """Starts a hub that connects to the PostgreSQL servers at these ports. A further hub gets
+        the first one's key file, as the manual says."""
         hub = Hub(self.stage, "hub%d" % len(self.stage.hubs), content=self.content, tls=True)
         hosts = ",".join("127.0.0.1:%d" % port for port in ports)
         Path(hub.db).write_text("postgresql://yizhan@%s/hub\n" % hosts)
@@ -63,7 +64,9 @@ class FailoverScene(StageTest):
         wait_until(lambda: self.health(hub).startswith("standing by"), "a hub to stand by")
 
     def open_review(self, kiosk):
-        """The notice that a kiosk is offline moves the list, so a tap at that moment can miss."""
+        """Takes the kiosk to the review screen of a booking. It starts over if the kiosk goes
+        online or offline meanwhile, because the offline banner moves the list, so a tap can
+        miss."""
         def link_changes():
             return len(re.findall("sync: (online|offline)", Path(kiosk.log).read_text()))
 
@@ -83,7 +86,8 @@ class FailoverScene(StageTest):
         kiosk.end_visit()
 
     def survive(self, name, failure, candidates):
-        """One kiosk books just before the failure, and one before it has found the new leader."""
+        """Calls `failure`, and checks that one of the hubs in `candidates` takes over. One kiosk
+        books just before the failure, and one before it has found the new leader."""
         self.book(self.stage.kiosks[0])
         began = time.monotonic()
         failure()
@@ -168,7 +172,9 @@ class FailoverTest(FailoverScene):
         self.assertIn("asynchronous standby", Path(hub.log).read_text())
 
     def test_a_failover_is_noticed_without_an_earlier_note(self):
-        """An earlier release made no note, and the first one may not have reached the standby."""
+        """A failover must be noticed even if the table `meta` has no entry lone_timeline. An
+        earlier release did not store it, and the first such entry may not have reached the
+        standby."""
         standby = self.start_server(standby_of=self.primary)
         hub = self.start_hub([self.primary.port, standby.port])
         psql(self.primary.url + "/hub", "DELETE FROM meta WHERE key = 'lone_timeline'")
@@ -179,7 +185,8 @@ class FailoverTest(FailoverScene):
         self.stage.start_kiosk(content=self.content)
         self.assertGreater(hub.rows("SELECT number FROM kiosk")[0]["number"], 100)
 
-        # A database that was made or migrated after the promotion has lost nothing.
+        # A database that was created or migrated after the standby's promotion has lost nothing, so
+        # its hub must not report a failover.
         psql(standby.url + "/postgres", "CREATE DATABASE made; CREATE DATABASE moved")
         made, moved = (Hub(self.stage, name, content=self.content) for name in ("made", "moved"))
         self.stage.hubs += [made, moved]
@@ -205,7 +212,8 @@ class FailoverTest(FailoverScene):
         self.assertEqual((page.status, "不会重复办理" in page.body.decode()), (503, True))
         wait_until(lambda: Path(hub.log).read_text().count("leads now") == 2, "a fresh start")
         bookings = hub.report("booking")
-        # Every date is ticked, and the chosen session is one of them.
+        # The form had every date ticked, and the chosen session is one of them, so there is one
+        # booking for each date.
         self.assertEqual(len(bookings), sum(name.startswith("f.date.") for name in values))
         for _ in range(2):
             page = clerk.follow(clerk.send("POST", form.action, body))

@@ -1,4 +1,5 @@
-"""The frame of the staff pages costs PostgreSQL a few statements, and its counts are never old."""
+"""Checks that the common frame of the staff pages costs PostgreSQL only a few statements, and that
+its counts are never stale."""
 import os
 import re
 import unittest
@@ -14,7 +15,8 @@ ARRIVALS, LENDING, EMERGENCY = "/guests", "/shelf", "/ledger/alarm"
 
 
 def read_count(client, entry):
-    """The number beside an entry of the navigation, or None if the reader has no such entry."""
+    """Returns the count shown beside an entry of the staff pages' navigation, or None if this user
+    has no such entry."""
     text = client.get("/counter/guide").body.decode()
     assert '<nav class="side"' in text, text
     found = re.search(r'<a href="/counter%s".*class="count.*>(\d+)</span>' % entry, text)
@@ -23,7 +25,8 @@ def read_count(client, entry):
 
 class FrameTest(StationTest):
     def list_statements(self, client):
-        """Looks only at the connection that made the page, because the hub has timed work too."""
+        """Loads a staff page, and returns the SQL statements that it ran, from the server's log.
+        Only the connection that made the page counts, because the hub also runs timed jobs."""
         with open(self.server.folder / "log", encoding="utf-8") as log:
             log.seek(0, os.SEEK_END)
             self.assertEqual(client.get("/counter/guide").status, 200)
@@ -52,7 +55,9 @@ class FrameTest(StationTest):
                          " due_at) SELECT max(n), 'T', 'demo-1', 'demo', 'saw', 'saw', 'S', ?, ?"
                          " FROM op", now, now + 300)
         before = read_count(head, LENDING)
-        self.stage.clocks.pass_s(0, 301)  # Kept results do not age by the wall clock.
+        # The loan becomes overdue. Only the wall clock moves, which does not make cached results
+        # expire, and the count must still change.
+        self.stage.clocks.pass_s(0, 301)
         self.assertEqual(read_count(head, LENDING), before + 1)
 
     def check_rights(self, head, colleague):
@@ -63,7 +68,8 @@ class FrameTest(StationTest):
         self.assertEqual([read_count(one, ARRIVALS) for one in (head, colleague)], [1, 0])
 
     def check_alarm(self, head):
-        """This write counts no commit, so only a statement that is never cached can see it."""
+        """Checks that a new alarm is shown at once. It is inserted without raising the commit
+        counter that invalidates the cache, so only a statement that is never cached can see it."""
         self.assertEqual(read_count(head, EMERGENCY), 0)
         now = int(self.stage.clocks.now().timestamp())
         psql(database.url_in(self.hub.db),

@@ -12,7 +12,9 @@ import ending
 from support.postgres_server import SWITCH, create_database, psql
 from stage import BIN, CONTENT, PATIENCE_S, ROOT, Hub, StageTest, free_port
 
-SERVER = os.environ.pop(SWITCH)  # Each test chooses its engines.
+# The variable that makes tests use PostgreSQL is removed from the environment, because each test
+# here chooses its own database engines.
+SERVER = os.environ.pop(SWITCH)
 ADMIN = SERVER.replace("yizhan@", "admin@")
 VIEWS = "access alarm booking call hand_out helped loan op presence request".split()
 
@@ -20,7 +22,9 @@ VIEWS = "access alarm booking call hand_out helped loan op presence request".spl
 def answer_as_version_13(listener):
     def message(kind, body):
         return kind + struct.pack("!I", len(body) + 4) + body
-    for _ in range(3):  # yizhanctl tries again, to upgrade
+    # The fake server answers several connections, because yizhanctl connects again to try to
+    # upgrade the database.
+    for _ in range(3):
         with listener.accept()[0] as client:
             client.recv(1000)
             client.sendall(message(b"R", bytes(4)) + message(b"S", b"server_version\x0013.9\x00")

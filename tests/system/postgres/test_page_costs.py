@@ -24,14 +24,15 @@ from clocks import MORNING
 from stage import Hub, Stage
 
 MEDIAN_MAX, LARGEST_MAX = 20, 50
-# The start page asks some thirty features different questions. It keeps to LARGEST_MAX after an
-# op, but not with an empty cache.
+# The start page runs different queries for some thirty features. It stays within LARGEST_MAX after
+# an op, but not with an empty cache.
 TODAY = "/counter"
-# The page of figures counts each row of the station's report for each of its periods.
+# The pages that may run more than LARGEST_MAX statements with an empty cache. The statistics page
+# counts each row of the station's report for each of its periods.
 UNCACHED_MAX = {TODAY: 85, "/counter/figures": 170}
 TRIES_MAX = 20
 MOMENT = MORNING.replace(minute=20, second=1)
-# The tables that grow with the years, and their rows that are over.
+# The tables that grow with the years, each with the condition for its rows that are finished.
 SETTLED = "ticket IN(SELECT ticket FROM request WHERE state IN('confirmed', 'refused'))"
 HISTORY = {
     "op": "n IN(SELECT op FROM request WHERE %s)" % SETTLED, "ticket_event": SETTLED,
@@ -44,7 +45,8 @@ HISTORY = {
 
 
 def shift_column(table, name):
-    """Returns the column's value in the copy that is k years older."""
+    """Returns an SQL expression for the column's value in a copy of the row that is k years older.
+    k is a variable of the enclosing statement."""
     if name == "op" or (table == "op" and name in ("n", "seq")):
         return name + " - k * 1000000"
     if name == "at" or name.endswith("_at"):
@@ -58,8 +60,8 @@ def shift_column(table, name):
 
 
 def multiply_history(url):
-    """The nine copies are older than the twelve months that some pages show. Only requests get
-    copies of their ops, so the server's administrator turns the foreign keys off."""
+    """Adds nine copies of the history, all older than the twelve months that some pages show. Only
+    requests get copies of their ops, so the server's administrator turns the foreign keys off."""
     columns = json.loads(psql(url, """SELECT json_object_agg(table_name, names) FROM (
         SELECT table_name, array_agg(column_name ORDER BY ordinal_position) AS names
         FROM information_schema.columns WHERE table_schema = 'yizhan' GROUP BY 1) AS tables"""))
@@ -71,8 +73,9 @@ def multiply_history(url):
 
 
 class Listener:
-    """Follows one connection from the moment at which it declares that it only reads. It reports
-    the transactions that read the alarms, as every page does, and so leaves out background work."""
+    """Parses the traffic of one PostgreSQL connection from the moment at which it declares itself
+    read-only. It adds to `answered` the statements of each transaction that reads the alarms, as
+    every page does, and so leaves out background work."""
 
     def __init__(self, answered):
         self.answered, self.is_reader, self.transaction = answered, False, []
@@ -93,7 +96,8 @@ class Listener:
     def take(self, kind, words):
         if kind == b"P":
             self.prepared[words[0]] = words[1]
-        elif kind == b"C":  # The command is complete, as in "SELECT 12".
+        # PostgreSQL's CommandComplete message, whose text ends in the row count, as in "SELECT 12".
+        elif kind == b"C":
             sql, rows = self.asked.popleft().decode(), words[0].split()[-1]
             self.transaction.append((sql, int(rows) if rows.isdigit() else 0))
             if sql in ("COMMIT", "ROLLBACK"):
@@ -115,7 +119,8 @@ def report(name, statements):
 
 class PageCosts(unittest.TestCase):
     def make_database(self):
-        """Returns the manager's badge and PIN."""
+        """Creates a PostgreSQL database with the demo's sample history. Returns the manager's badge
+        and PIN."""
         server = Server()
         self.addCleanup(server.close)
         self.url, self.port = create_database(server.url), server.port
@@ -148,7 +153,8 @@ class PageCosts(unittest.TestCase):
             stdin=subprocess.PIPE, stdout=subprocess.PIPE))
 
     def empty_cache(self):
-        """The figures of the last whole month have to be counted again too."""
+        """Invalidates the hub's cache of query results, and its cached statistics of the last whole
+        month."""
         print("WITH month AS (UPDATE yizhan.counted_change SET changes = changes + 1"
               " WHERE month = %d) UPDATE yizhan.database_state SET commits = commits + 1;"
               % (12 * MOMENT.year + MOMENT.month - 1), file=self.psql.stdin, flush=True)
@@ -164,8 +170,9 @@ class PageCosts(unittest.TestCase):
         return list(self.answered)
 
     def measure(self, path, is_cheap, before=None):
-        """The hub's background work can spare a page a read, or make it repeat one, and each reader
-        loads some things once. So a first measurement counts only when the next one equals it."""
+        """Returns the SQL statements that the page runs with an empty cache. The hub's background
+        work can spare a page a read, or make it repeat one, and each reader thread loads some
+        things once. So a page's first measurement counts only when the next one equals it."""
         last = None
         for tries in range(TRIES_MAX):
             time.sleep(0.5 * (tries > 1))
@@ -199,7 +206,8 @@ class PageCosts(unittest.TestCase):
         for path in self.paths:
             self.client.get(path)
         costs = {}
-        # The start page comes last, because it shows what the hub works off after its start.
+        # The start page is measured last, because it shows work that the hub is still finishing
+        # after its start.
         for path in sorted(self.paths, key=lambda one: one == TODAY):
             most = UNCACHED_MAX.get(path, LARGEST_MAX)
             costs[path] = self.measure(path, lambda found: 0 < len(found) <= most)

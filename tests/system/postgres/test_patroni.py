@@ -73,7 +73,8 @@ class PatroniTest(FailoverScene):
         psql(self.primary.admin, "CREATE ROLE yizhan LOGIN; CREATE DATABASE hub OWNER yizhan")
 
     def survive_with_waiting_event(self, name, failure, hub, hook):
-        """The receiver refuses the event until the failure is over."""
+        """Causes a database failure while a webhook event is pending, and checks that the event is
+        delivered afterwards. The receiver refuses it until the failure is over."""
         def fail_and_wait():
             failure()
             wait_until(lambda: Path(hub.log).read_text().count("leads now") > starts, "a new start")
@@ -88,7 +89,8 @@ class PatroniTest(FailoverScene):
         self.survive(name, fail_and_wait, [hub])
         self.assertNotIn(event.id, [message.id for message in hook.messages])
         hook.usual = ACCEPT
-        self.stage.clocks.pass_s(420)  # This is longer than the pause between two tries.
+        # This is longer than the pause between two attempts to deliver a webhook.
+        self.stage.clocks.pass_s(420)
         hook.wait_for(1, lambda message: message.id == event.id, PATIENCE_S)
 
     def test_a_switchover_and_a_killed_primary(self):

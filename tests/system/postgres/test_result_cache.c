@@ -1,4 +1,5 @@
-/* The results that a hub's connections share always equal the server's, and save it work. */
+/* Tests that the cache of query results, which a hub's connections share, always gives what
+ * PostgreSQL would, and saves round trips. */
 #include <assert.h>
 
 #include "core/content/catalogue/catalogue.h"
@@ -10,7 +11,7 @@
 #include "support/check.h"
 #include "support/fixture.h"
 
-/* The outsider is another process, which has no cache. */
+/* `outsider` stands for another process's connection, which has no cache. */
 struct scene {
     struct db *writer, *readers[2], *outsider;
 };
@@ -29,7 +30,8 @@ static void fill(const struct scene *scene)
                              "INSERT INTO box VALUES(1, 1, 3), (2, 2, 4)");
 }
 
-/* Returns whether the server was asked. */
+/* Runs the query on this reader's connection, and checks the result against the uncached one.
+ * Returns whether PostgreSQL was asked, rather than only the cache. */
 static bool check_read(const struct scene *scene, int reader, const char *sql)
 {
     struct db *db = scene->readers[reader];
@@ -78,7 +80,9 @@ static void test_every_write_shows(const struct scene *scene)
         struct db *db = i < WRITES ? scene->writer : scene->outsider;
         db_script(db, writes[i % WRITES]);
         CHECK_INT(db_status(db), OK);
-        if (i % 2 == 0) { /* The writer's next commit must not hide an outsider's. */
+        /* A commit by the hub's writer must not make the cache miss an earlier commit by another
+         * process. */
+        if (i % 2 == 0) {
             db_run(scene->writer, "UPDATE box SET n = n WHERE id = 0", "");
         }
         for (int k = 0; k < READS; k++) {
@@ -180,7 +184,8 @@ static void test_schema_has_no_hidden_changes(struct db *db)
     }
 }
 
-/* The store keeps the content, so it must be whole even if a rehearsal is the first to need it. */
+/* The store caches the content, so it must load all of it even if it is first needed inside
+ * db_rehearse's trial run of queries. */
 static void test_a_rehearsal_loads_the_whole_content(const struct scene *scene, struct store *store)
 {
     struct db *db = store_db(store);

@@ -1,4 +1,5 @@
-"""The troubles that only a hub on PostgreSQL can have. tests/ctl/test_health.py has the others."""
+"""Tests the health problems that only a hub on PostgreSQL can have. tests/ctl/test_health.py has
+the others."""
 import shutil
 from pathlib import Path
 
@@ -26,7 +27,8 @@ class StandbysTest(TableTest):
         return hub.start(health)
 
     def expect(self, check, trouble, words):
-        """Returns the remedy."""
+        """Waits until the health check `check` reports `trouble` with these words. Returns the
+        English text of its remedy."""
         found = wait_until(lambda: self.find(check, trouble), "%s: %s" % (check, trouble))
         self.assertIn(words, found["sentence"]["en"])
         self.assertIn(found["sentence"]["en"], self.read_place("doctor"))
@@ -39,7 +41,8 @@ class StandbysTest(TableTest):
         self.standby = self.start_server(standby_of=self.primary)
 
     def lose_synchronous_standby(self):
-        """The request is new to the manager, so showing it would have to be recorded."""
+        """The manager has not seen this request yet, so showing it requires a write to the access
+        log."""
         self.file(self.hub.enrol(), 1, "灯不亮")
         self.administer("ALTER SYSTEM SET synchronous_standby_names = '*'; SELECT pg_reload_conf()")
         self.standby.crash()
@@ -83,7 +86,9 @@ class StandbysTest(TableTest):
         self.expect("standby_server", "", "1 standby server")
         self.expect("pg_dump", "", "pg_dump can read")
         self.stage.env["PATH"] = self.stage.folder
-        self.expect("pg_dump", "", "pg_dump can read")  # The server's own tools need no PATH.
+        # pg_dump must be found even without a usable PATH, among the PostgreSQL server's own
+        # programs.
+        self.expect("pg_dump", "", "pg_dump can read")
         del self.stage.env["PATH"]
 
         second = self.stage.hubs[1]

@@ -11,10 +11,12 @@ from support.postgres_server import SWITCH, create_database
 ROOT = Path(__file__).resolve().parents[3]
 BIN = Path(os.environ["YIZHAN_BIN"])
 
-# These work on SQLite files of their own, or put their SQL together at run time.
+# These files are skipped: they work on SQLite files of their own, or put their SQL together at run
+# time.
 OTHER_FILES = re.compile(r"_sqlite\.c$|^lib/|^core/migrations/|^core/store/ops/rebuild\.c$"
                          r"|^core/store/database/transfer\.c$")
-# The types of statements that are written away from their call. In other files they take the time.
+# The parameter types of statements that are defined away from their call. In other files, such
+# statements take a time as their parameter.
 TYPES_BY_FILE = {"measure.c": "sii", "pages.c": "sii", "correction.c": "b"}
 TYPES_BY_FILE_AND_COUNT = {("strike_list.c", 2): "si", ("strike_list.c", 4): "ssii",
                            ("request_list.c", 2): "ii", ("standing.c", 3): "sii"}

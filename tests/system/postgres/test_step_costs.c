@@ -1,5 +1,6 @@
-/* Counts the writer's round trips to PostgreSQL for one step. Every kiosk waits for them, and on
- * a busy machine each one takes a millisecond or more. */
+/* Counts the round trips to PostgreSQL in one hub_step, the transaction in which the hub applies
+ * queued ops. Every kiosk waits for them, and on a busy machine each one takes a millisecond or
+ * more. */
 #include <assert.h>
 
 #include "base/scope.h"
@@ -14,7 +15,7 @@ constexpr int POLL_MAX = 2;
 constexpr int OP_MAX = 24;
 constexpr int POLL_AFTER_OP_MAX = 5;
 
-/* Only a hub with the lease has the result cache. */
+/* Acquires the leader's lease, because only a hub that holds it has the result cache. */
 static struct lease *lead(struct world *world)
 {
     char path[FOLDER_SIZE + 16], url[LOCATION_URL_SIZE] = "", why[512];
@@ -69,7 +70,8 @@ int main(void)
         world_settle(&world);
         check_exchange(&world, 1, "a poll without news", POLL_MAX);
     }
-    /* An idle step must still notice another program's commit within the same second. */
+    /* A hub_step with nothing to do must still notice another program's commit within the same
+     * second. */
     struct store *outsider = fixture_open(world.folder, "hub.db", STORE_HUB, &world.hub.env);
     CHECK(!step_changes_feed(&world) && !step_changes_feed(&world) && hub_was_idle(world.hub.hub));
     CHECK_INT(store_setting_set(outsider, "note", "new"), OK);

@@ -9,7 +9,7 @@ from health_table import OUTSIDE, Case, TableTest, as_it_is
 from support.postgres_server import Server, create_database, program, psql
 
 NEWEST = "postgresql"
-OLDER = "postgresql=16"  # Neither Debian 12 nor Debian 13 has its tools.
+OLDER = "postgresql=16"  # Neither Debian 12 nor Debian 13 has the tools of this PostgreSQL version.
 
 
 class VersionsTest(TableTest):
@@ -17,7 +17,8 @@ class VersionsTest(TableTest):
         self.stage.env["PATH"] = f"{services.from_conda(package)}:{os.environ['PATH']}"
 
     def migrate_and_back_up(self, programs):
-        """Returns the warnings of migrate."""
+        """Moves a new hub to a PostgreSQL server run from `programs`, and backs it up. Returns the
+        warnings that `yizhanctl migrate` printed."""
         self.use_tools(NEWEST)
         self.server = Server(programs=programs)
         self.addCleanup(self.server.close)
@@ -33,7 +34,8 @@ class VersionsTest(TableTest):
         return done.stderr
 
     def restore(self):
-        """A copy that is cut off leaves nothing behind, and the whole one gives a working hub."""
+        """Checks that restoring a truncated backup leaves nothing in the database, and that the
+        whole backup gives a working hub."""
         url, cut = create_database(self.server.url), self.copy.with_name("cut.db")
         Path(self.hub.db).write_text(url + "\n")
         if self.copy.read_bytes().startswith(b"PGDMP"):

@@ -1,4 +1,4 @@
-"""Types markers into the API, as another system does."""
+"""Sends markers (unique texts that the test can trace) through the API, as another system would."""
 
 import datetime
 import json
@@ -8,7 +8,8 @@ from paths import ROOT
 
 SCHEMAS = json.loads(pathlib.Path(ROOT, "src/hub/api/openapi.json").read_text("utf-8"))[
     "components"]["schemas"]
-# The strings of a call that name something, and so cannot be typed.
+# These JSON fields of an API call are ids, so they cannot take a marker (a unique text that the
+# test traces).
 IDS = {"station", "kind", "urgency", "salutation"}
 
 
@@ -24,13 +25,15 @@ class System:
         return json.loads(answer)
 
     def type(self, schema):
-        """A marker for each free text that the API's description has."""
+        """Returns a new marker (a unique text that the test traces) for each free-text field of
+        this OpenAPI schema."""
         return {name: self.station.markers.new(name, "the API", is_phone=name == "phone")
                 for name, member in schema["properties"].items() if name not in IDS
                 and member.get("type") == "string" and not {"enum", "format"} & set(member)}
 
     def file(self):
-        """A request with a name, a text and a place in words."""
+        """Files a request whose name, free text and location are markers. Returns its ticket
+        number."""
         kinds = self.call("/kinds?station=demo")["kinds"]
         kind = next(kind for kind in kinds if kind["id"] == "fire-risk")
         answers = {}
@@ -46,7 +49,8 @@ class System:
         return self.call("/requests", body)["request"]["number"]
 
     def write(self):
-        """Makes each move on a request of its own."""
+        """Performs each action that the API allows on a request (take, delay and so on), each on a
+        new request and with markers as its texts."""
         until = self.station.stage.clocks.now().replace(microsecond=0) + datetime.timedelta(days=50)
         for move in SCHEMAS["Move"]["properties"]["move"]["enum"]:
             path = "/requests/%s/moves" % self.file()

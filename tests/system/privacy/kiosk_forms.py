@@ -1,4 +1,5 @@
-"""Types markers at a real kiosk, as a visitor and as a manager."""
+"""Types markers (unique texts that the test can trace) at a real kiosk, as a visitor and as a
+manager."""
 
 import pathlib
 import re
@@ -6,7 +7,7 @@ import re
 from paths import ROOT
 from wifi import Wifi
 
-# The buttons that lead on, the most specific first.
+# The ids of the buttons that lead to a form's next screen, the most specific first.
 ONWARD = ("name.done", "notify.next", "children.next", "sharing.yes", "contact.next",
           "contact.agree", "form.next", "addition.next", "course.next", "session.book", "submit",
           "key.done")
@@ -16,8 +17,8 @@ VISITS_TO_SHOW_WORDS = 5
 
 
 def list_text_boxes():
-    """The ids of the text boxes in the kiosk's sources. An id that comes from the content ends at
-    its %s."""
+    """Returns the ids of the text boxes in the kiosk's sources. An id that is built from the
+    content is cut off at its %s."""
     ids = set()
     for file in pathlib.Path(ROOT, "src/kiosk").rglob("*.c"):
         for box in re.findall(r"struct writing[ )][^;(]*\{\s*\.id = (.*)", file.read_text("utf-8")):
@@ -32,14 +33,16 @@ class Typist:
         self.wifi = Wifi()
         self.kiosk = station.stage.start_kiosk(
             content=station.content, env={**self.wifi.listen(), "SDL_AUDIODRIVER": "dummy"})
-        self.heard = []  # (screen, what it showed, what the loudspeaker said)
-        self.boxes = set()  # those that have had a marker
-        self.slips = []  # the codes on them
+        # For each page that was read aloud: its screen's name, the text shown and the text spoken.
+        self.heard = []
+        self.boxes = set()  # The ids of the text boxes into which a marker has been typed.
+        self.slips = []  # The texts of the QR codes on the slips that were printed.
         self.missed = station.markers.new("field.search", "the kiosk's search")
         self.thing = station.stage.ctl("thing", "--group", "powr", "--last", "1").strip()
 
     def go(self, *steps):
-        """Each step is a pattern for an id."""
+        """Taps a control for each of `steps`, a regular expression for its id, paging forward as
+        needed. Returns the last screen."""
         for step in steps:
             def find(tree, step=step):
                 return [node.id for node in tree.nodes if re.fullmatch(step, node.id)] or [
@@ -53,7 +56,8 @@ class Typist:
         return tree
 
     def leave(self):
-        """A kiosk that was left alone asks whether anybody is there, or has gone to rest."""
+        """Ends the visit, and returns to the home screen. A kiosk that was left alone may first
+        show its inactivity warning or its idle screen."""
         tree = self.kiosk.settled()
         for _ in range(STEPS_MAX):
             if tree.screen == "attract":
@@ -75,7 +79,8 @@ class Typist:
         self.kiosk.scan_until(code, lambda tree: tree.screen == screen)
 
     def sync(self):
-        """The answer to an op brings the rows that the hub has for the kiosk."""
+        """Makes the kiosk fetch the hub's latest rows. A rider's check-in serves for that, because
+        the hub's response to any op brings them."""
         self.begin("visitor.rider", "rider.present")
         self.leave()
         self.kiosk.wait_handed_over()
@@ -89,7 +94,8 @@ class Typist:
         self.kiosk.wait(lambda tree: any(text in tree.text() for text in texts), "the reply")
 
     def listen(self):
-        """Has this page read aloud, and stops the voice again."""
+        """Makes the kiosk read the current page aloud, records the spoken text, and stops the voice
+        again."""
         tree = self.kiosk.tap("nav.speak")
         assert tree.speech["text"], tree
         self.heard.append((tree.screen, tree.text(), tree.speech["text"]))
@@ -102,7 +108,8 @@ class Typist:
             self.kiosk.tap("nav.next")
 
     def listen_to_slips(self):
-        """As their holder, and then the requests as staff."""
+        """Has each slip's page read aloud for its holder, and then the requests' pages for
+        staff."""
         for code in self.slips:
             self.scan(code, "ticket")
             self.listen_to_pages()
@@ -116,7 +123,8 @@ class Typist:
         self.go("thing.back")
 
     def write(self, tree, box, text=None):
-        """On the keyboard or the digit pad that the screen shows."""
+        """Types `text`, or a new marker, into the text box `box`, on whichever the screen shows:
+        the keyboard or the digit pad."""
         is_phone = not tree.has("key.q") and not tree.has("pad.pinyin")
         for switch in ("pad.pinyin", "pad.to-latin"):
             if not is_phone and not tree.has("pad.to-pinyin") and tree.has(switch):
@@ -126,7 +134,7 @@ class Typist:
         return self.kiosk.type(text)
 
     def choose(self, tree, done, wishes):
-        """The next thing to touch in a form."""
+        """Returns the id of the next control to tap in a form."""
         ids = [node.id for node in tree.nodes if node.enabled and node.id and node.id not in done]
         if tree.has("field.agree") and tree.node("field.agree").value != "on":
             return "field.agree"
@@ -195,7 +203,8 @@ def type_as_visitor(typist):
 
 
 def type_as_staff(typist):
-    """A ledger's pages are those of the web, but the kiosk makes their ops with code of its own."""
+    """Types markers into the kiosk's staff pages. Those under "ledgers" look the same as on the
+    web, but the kiosk makes their ops with code of its own."""
     typist.sign_in()
     typist.go("staff.jot")
     typist.fill()
@@ -211,7 +220,8 @@ def type_as_staff(typist):
 
 
 def type_as_manager(typist):
-    """A Wi-Fi network's name and password make no op. They go only to the network helper."""
+    """Types markers as a Wi-Fi network's name and password. These make no op, and go only to the
+    network helper."""
     typist.sign_in()
     typist.go("staff.machine", "machine.network", "network.other")
     for box in ("field.wifi-name", "field.wifi-password"):

@@ -14,7 +14,7 @@ import zipfile
 
 LETTERS, DIGITS = "qzxjvk", "1995507"
 MARKER = re.compile(rb"qzxjvk[a-z]{3}|1995507\d{4}")
-# A phone number as the pages group it.
+# Matches a marker phone number in the groups of digits in which pages show it.
 GROUPED = re.compile(rb"199(?:[ -]|\xc2\xa0)5507(?:[ -]|\xc2\xa0)(\d{4})")
 ESCAPED = re.compile(rb"\\u00([37][0-9a]|6[0-9a-f])")
 
@@ -23,9 +23,10 @@ ESCAPED = re.compile(rb"\\u00([37][0-9a]|6[0-9a-f])")
 class Marker:
     text: str
     field: str  # the name of the field in the form, on the screen or in the API's call
-    place: str  # where that field is
-    op: dict = None  # the first op that has it
-    member: str = ""  # the member of that op's body or envelope
+    place: str  # The page, screen or API on which the marker was entered.
+    op: dict = None  # The first op that contains the marker.
+    # The JSON member that contains the marker, in that op's body or in its encrypted personal data.
+    member: str = ""
     is_sealed: bool = False
 
     @property
@@ -38,7 +39,7 @@ class Marker:
 
 
 class Markers(dict):
-    """By their text."""
+    """All markers, keyed by their text."""
 
     def new(self, field, place, is_phone=False):
         n = len(self)
@@ -52,15 +53,17 @@ class Markers(dict):
 
 
 def base64_cores(start):
-    """For each of three alignments: the characters that also depend on the bytes before these, and
-    the ones that every Base64 text with these bytes has."""
+    """For each of the three alignments that the bytes `start` can have in Base64, yields two parts
+    of their encoding: the leading characters, which also depend on the preceding bytes, and the
+    characters that are always the same."""
     for shift in range(3):
         text = base64.b64encode(bytes(shift) + start)
         yield text[:(0, 2, 3)[shift]], text[(0, 2, 3)[shift]:(shift + len(start)) * 4 // 3]
 
 
 def decode_windows(data, lower):
-    """The decoded bytes at each place where a marker begins in hex or Base64."""
+    """Yields the decoded bytes at each place in `data` where a marker begins in hex or Base64.
+    `lower` is `data` in lower case."""
     for start in (LETTERS.encode(), DIGITS.encode()):
         for found in re.finditer(start.hex().encode() + rb"(?:[0-9a-f]{2}){3,4}", lower):
             yield bytes.fromhex(found[0].decode())

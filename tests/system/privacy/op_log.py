@@ -1,4 +1,5 @@
-"""Reads the hub's log of ops with the hub's key, to learn where each marker has gone."""
+"""Reads and decrypts the hub's log of ops, to learn which op has stored each marker (a unique text
+that the test has typed)."""
 
 import ctypes
 import ctypes.util
@@ -26,7 +27,7 @@ def read_examples():
 
 
 def flatten(value, path=""):
-    """(member, text) for each string."""
+    """Yields each string in a JSON value, with the dotted path of its member."""
     if isinstance(value, dict):
         for key, inner in value.items():
             yield from flatten(inner, path + "." + key if path else key)
@@ -55,7 +56,7 @@ class OpLog:
                 continue
             if not plain.raw.startswith(b'{"sealed":['):
                 return plain.raw
-            # Each search of a kiosk's day is sealed once more.
+            # In a kiosk's daily report, each search is encrypted a second time.
             searches = map(bytes.fromhex, json.loads(plain.raw)["sealed"])
             return b"[%s]" % b",".join(map(self.unseal, searches))
         raise AssertionError("an envelope does not open with the hub's key")
@@ -85,6 +86,6 @@ class OpLog:
         return [op["ticket"] for op in self.ops if op["kind"] == kind and op["is_accepted"]]
 
     def list_kept(self):
-        """The markers in the envelopes that are left."""
+        """Returns the markers in the ops' encrypted personal data that has not been erased."""
         rows = self.hub.rows("SELECT box FROM envelope WHERE box IS NOT NULL")
         return self.markers.found_in(b"\n".join(self.unseal(row["box"]) for row in rows))

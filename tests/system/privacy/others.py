@@ -1,5 +1,5 @@
-"""People without a staff account who type and read: a warden, an outside party, and the residents
-whose requests staff have merged."""
+"""Simulates people other than staff who type and read: a building's representative (warden), an
+outside repairer or office, and the residents whose requests staff have merged."""
 
 import re
 
@@ -18,7 +18,7 @@ def find_form(page, field):
 class Others:
     def __init__(self, test, staff):
         self.test, self.staff, self.manager, self.station = test, staff, staff.reader, staff.station
-        self.writers, self.pages = [], {}  # a reader: the addresses that it has
+        self.writers, self.pages = [], {}  # Maps each reader to the page addresses that it knows.
 
     def add(self, role):
         self.writers.append(Writer(Reader(self.station, role)))
@@ -35,13 +35,14 @@ class Others:
         return self.manager.get("/counter/matter/" + ticket + (move and "/" + move))
 
     def assert_shown(self, page, name):
-        """The page has the latest marker of this name."""
+        """Checks that the page shows the latest marker with this name, which is an op's kind and a
+        field, as in "job_pass words"."""
         self.station.log.catch_up()
         typed = [one for one in self.station.markers.values() if one.name == name]
         self.test.assertIn(typed[-1], page.markers, (name, page.path))
 
     def read(self, *more):
-        """Each reads its own pages again, and the warden also tries those of staff."""
+        """Each reader reads its own pages again, and the warden also tries those of staff."""
         for reader, paths in self.pages.items():
             reader.survey(*paths, *(more if reader is self.warden else ()))
         return list(self.pages)
@@ -77,7 +78,8 @@ class Others:
     # ---- an outside party ----
 
     def pass_on(self, ticket, role):
-        """Returns the party, who has accepted, and its link."""
+        """Passes the request to an outside party, who accepts it. Returns the party and its
+        link."""
         page = self.open_matter(ticket, "transfer")
         self.staff.send(page, find_form(page, "words"), to="job:" + PARTNER)
         slip = self.manager.get("/counter/job_slip/" + ticket).body.decode()
@@ -90,12 +92,14 @@ class Others:
         return party, link
 
     def look_at_contact(self, party, link):
-        """Also where the page has no such button."""
+        """Asks for the resident's contact details, even if the page has no such button."""
         page = party.reader.get(link)
         return party.reader.press(page, find_form(page, "move"), move="job_look")
 
     def work_as_parties(self):
-        """The first declines without the resident's agreement. The second has it, and finishes."""
+        """Passes a request to an outside party twice. The first declines the job, and never had the
+        resident's consent to see her contact details. The second has that consent, and finishes the
+        job."""
         ticket = self.file(self.staff, "/counter/new/request/home-repair")
         party, link = self.pass_on(ticket, "a party")
         self.test.assertEqual(self.look_at_contact(party, link).status, 409)
@@ -128,7 +132,8 @@ class Others:
         self.staff.send(page, form)
 
     def merge(self, form_path):
-        """Both are filed on a phone and get another kind. Only the lead's resident gets words."""
+        """Files two requests on a phone, merges them and changes their kind. Staff's texts go only
+        to the resident of the request into which the other was merged."""
         tickets, slips = [], []
         for role in ("the slip's holder", "the holder of a merged slip"):
             resident = self.add(role)

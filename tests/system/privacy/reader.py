@@ -1,4 +1,5 @@
-"""Somebody at a browser, who follows links and notes which markers the pages show."""
+"""A simulated user at a browser, who follows links and notes which markers (unique texts that the
+test has typed) the pages show."""
 
 import collections
 import functools
@@ -12,24 +13,26 @@ from plain_client import Client, Page
 TAG = re.compile(r"<(/?)(a|form|select|option|button|input|textarea"
                  r"|(?:div|fieldset)(?=[^>]*data-if))\b([^>]*)>")
 ATTRIBUTE = re.compile(r'([\w-]+)(?:="([^"]*)")?')
-# Other languages, pictures, and the pages that edit the content, all of which is published.
+# Links that are not followed: other languages, pictures, and the pages that edit the content, all
+# of which is public.
 NOT_FOLLOWED = re.compile(r"lang=|\.(css|js|svg|png|pdf|webp)\b|/(preview|photo|screen)/"
                           r"|^/counter/(content|settings|programmes|updates|hours|studio|guide)\b")
 EXPORT = re.compile(r"[.=](xlsx|csv|ics)\b")
 ID = re.compile(r"\b[0-9a-f]{32}\b|\b[0-9A-Z]{10}\b")
-# A page on which a ledger's record is ended.
+# Matches the path of a staff page that ends, closes or removes a record.
 ENDING = re.compile(r"^/counter/ledger/.*/(end|close|remove|drop|detach)(/|$)")
-# A button that shows a phone number and puts that on record.
+# Matches a button that shows a phone number and logs that access.
 LOOK = re.compile(r"\b(look|contact|phone)$")
 PAGES_MAX = 6000
 MARKED_ALIKE_MAX = 4
-# A ledger's pages that lie deeper than /counter/ledger/A/B/C/D are steps of a form, or filters.
+# Pages deeper than /counter/ledger/A/B/C/D are not read, because they are steps of a form, or
+# filters.
 READ_DEPTH_MAX = 6
 
 
 class FullPage(Page):
-    """Also keeps the attributes of links and controls. The hub's markup is regular enough for a
-    pattern, which is several times as fast as the parser."""
+    """A parsed page that also keeps the attributes of links and controls. The hub's markup is
+    regular enough for a regular expression, which is several times as fast as the HTML parser."""
 
     def feed(self, data):
         self.anchors, condition = [], ""
@@ -39,7 +42,8 @@ class FullPage(Page):
             if found[1]:
                 self.handle_endtag(tag)
                 continue
-            # Every staff page has the same navigation, and /counter/more repeats it.
+            # Links in the navigation are skipped: every staff page has the same ones, and
+            # /counter/more repeats them.
             if tag == "a" and found.start() < main and '="/counter' in found[3]:
                 continue
             said = {name: html.unescape(value) for name, value in ATTRIBUTE.findall(found[3])}
@@ -72,7 +76,8 @@ class Reader(Client):
     def __init__(self, station, role, hired=None):
         super().__init__(station.hub.port)
         self.station, self.role, self.hired = station, role, None
-        self.saw = collections.defaultdict(set)  # a marker's text: the addresses that showed it
+        # Maps a marker's text to the addresses that showed it.
+        self.saw = collections.defaultdict(set)
         self.visited, self.endings = set(), {}
         if hired:
             self.sign_in(hired)
@@ -101,7 +106,8 @@ class Reader(Client):
         page.markers = self.station.markers.found_in(page.body)
         if not all(marker.op for marker in page.markers):
             self.station.log.catch_up()
-        # A form shows its author what was typed into it, also before an op has it.
+        # Markers that no op has stored do not count as shown to the manager, because a form merely
+        # shows its author what was typed into it.
         for marker in page.markers:
             if marker.op or self.role != "manager":
                 self.saw[marker.text].add(target)
@@ -113,12 +119,13 @@ class Reader(Client):
                   if one.get("type") == "hidden"}
         form.action = resolve(page.path, form.action)
         answer = self.submit(form, {**hidden, **values})
-        if answer.path == "/counter/ledger":  # The same page again, with what was wrong.
+        # The hub has sent the same page again, with its error messages.
+        if answer.path == "/counter/ledger":
             answer.path = page.path
         return answer
 
     def look(self, path):
-        """Some texts are shown only after a button that puts the reading on record."""
+        """Reads a page, and presses the buttons that reveal further text and log that access."""
         page = self.get(path)
         for form in [form for form in page.forms if form.action == "/counter/open"][:1]:
             self.press(page, form, note="check")
@@ -128,7 +135,8 @@ class Reader(Client):
         return page
 
     def survey(self, *paths):
-        """Reads these pages, one of each shape below them, and more of those about a marker."""
+        """Reads these pages, and follows their links. Of pages that the same code makes it reads
+        only one, or several if they are about records with a marker."""
         ids = {op["id"] for op in self.station.log.ops}
         walk = Walk(self.station, *paths, *(self.list_starts() if self.hired else []))
 
@@ -144,7 +152,8 @@ class Reader(Client):
             page = self.get("/counter/search")
             form = next(form for form in page.forms if "find" in form.typed)
             self.press(page, form, find=LETTERS)
-            # As the button beside a guest who has to be rung up.
+            # Reveals each booking's contact details, as the button beside a person who has to be
+            # phoned does.
             for ticket in self.station.log.list_tickets("book"):
                 self.follow(self.send("POST", "/counter/open", urllib.parse.urlencode(
                     {"token": form.fields["token"][0], "ticket": ticket})))
@@ -152,7 +161,8 @@ class Reader(Client):
 
 
 class Walk:
-    """The pages that are still to be seen. It takes one of the links that the same code made."""
+    """The queue of pages that are still to be read. Of links that the same code made, it takes only
+    one."""
 
     def __init__(self, station, *paths):
         self.content_ids = station.content_ids
@@ -161,7 +171,7 @@ class Walk:
         self.blur = functools.lru_cache(None)(self.blur)
 
     def blur(self, text):
-        """Without the ids of records, dates, numbers and the content."""
+        """Returns the text with * in place of record ids, dates, numbers and content ids."""
         def blur_word(word):
             is_id = word[0] in self.content_ids or re.search(r"\d|^[_-]$", word[0])
             return "*" if is_id else word[0]
@@ -171,12 +181,14 @@ class Walk:
         path, _, query = link.partition("?")
         steps = path.split("/")
         if steps[1] == "R" or steps[3:4] == ["walls"] and steps[1] == "S":
-            # Each kind of report and each wall has a form of its own.
+            # Each kind of problem report and each public board has a form of its own, so these
+            # paths keep all segments without digits.
             return re.sub(r"[^/]*\d[^/]*", "*", path)
         if steps[2:3] != ["ledger"] or len(steps) < 4:
             asked = set(urllib.parse.parse_qs(query)) - {"tab", "station"}
             return self.blur(path), *sorted(asked)[:1]
-        # The same goes for the walls' pages of staff, so the second step is kept if it is a word.
+        # Each public board's staff page also has forms of its own, so the second segment after
+        # /ledger is kept if it is a word.
         second = "".join(steps[4:5])
         return (steps[3], second if second.replace("-", "").isalpha() else "*",
                 self.blur("/".join(steps[5:7])), len(steps), self.blur(anchor.get("data-part", "")),

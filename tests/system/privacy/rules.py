@@ -1,6 +1,7 @@
-"""The exceptions. Whatever is not named here is personal, and is for the manager alone."""
+"""The exceptions to the privacy rule. Any text not named here is personal, and only the manager may
+read it."""
 
-# Texts that are meant for everybody, as the members of each kind of op that hold them.
+# The texts that are meant for everybody: for each kind of op, the JSON members that hold them.
 PUBLISHED = {
     "edit": "edits",
     "post": "texts zh en",
@@ -16,10 +17,12 @@ PUBLISHED = {
     "sensor_attach": "code",
     "channel_templates": "text call",
 }
-# The kiosk's text boxes for the studio, and for the notice that it is out of use.
+# The kiosk's text boxes whose text is public: those of the content editor, and that for the notice
+# that the kiosk is out of use.
 PUBLISHED_BOXES = {"field.zh", "field.en", "field.pause"}
 
-# Who else may read what, as patterns for "KIND FIELD". Nothing confidential is among it.
+# What readers other than the manager may see, as glob patterns for an op's kind and a field's name.
+# Texts of confidential requests and events are never allowed.
 AT_THE_DESK = ("book *", "entrust *", "lend *")
 TOLD = ("reply text", "reply note", "done note", "refuse note", "delay note", "transfer note",
         "redo note", "reopen note", "take note", "work note", "posting_remove words",
@@ -29,7 +32,8 @@ MAY_READ = {
     "the hall's television": (),
     "the slip's holder": TOLD,
     "the holder of a merged slip": (),
-    # Her own elders; test_counter_warden checks the others.
+    # A building's representative (warden) may read the names of the older residents in her care.
+    # test_counter_warden checks that she cannot read others.
     "a warden": ("resident name", "resident f.name"),
     "a party": ("job_pass words",),
     "a party with the resident's agreement": ("job_pass words", "job_finish note", "file f.name",
@@ -40,21 +44,26 @@ MAY_READ = {
                                             "supplement *", "use_day *"),
     "a system without the right personal": (),
 }
-# These may take a request, and so also read those that waiting.py names.
+# These roles may take a request, so they may also read the waiting requests that waiting.py
+# identifies.
 CLERKS = ("a greeter", "an officer of no grid")
-# A request that staff file for a resident of the register has these as its contact.
+# When staff file a request for a resident of the register, these fields are copied into it as its
+# contact.
 COPIED_INTO_REQUESTS = ("resident f.name", "resident f.phone")
-# With the resident's consent, a transfer shows these to the new station, on its own pages only.
+# With the resident's consent, a transfer of her record shows these fields to the new station, and
+# only on TRANSFER_PAGES.
 TRANSFERRED = ("care_move f.address", "resident name", "resident f.name", "resident f.phone",
                "resident f.contact", "resident f.contact_phone")
 TRANSFER_PAGES = ("/counter/ledger*/moves", "/counter/ledger*/moves/*")
 
-# Not even a manager is shown these: a provider's account, and numbers that are only compared.
+# Not even a manager is shown these: a messaging provider's account, and phone numbers that are only
+# used for matching.
 NEVER_SHOWN = ("channel_add *", "card *", "card_stop *", "entrust field.phone")
 
-# Fields that make no op, as patterns for "PAGE FIELD": searches, a robot's form, whose address
-# must be on its provider's host, and a card's code and number, which are only compared.
-# So is the number that goes with a short code. A marker is no list of errands or of residents.
+# Fields whose marker ends up in no op, as patterns for "PAGE FIELD". These are searches; a chat
+# robot's form, whose URL must be on its provider's host; and values that are only compared: a
+# card's code and phone number, and the number typed with a slip's short code. Imports make no op
+# either, because a marker is not a valid list of errands or residents.
 NOT_STORED = ("* find", "* filter.find", "* who", "/counter/rights* *",
               "/counter/ledger/messages/* secret.url",
               "/counter/ledger/messages/*/dingtalk* *", "/counter/ledger/messages/*/feishu* *",

@@ -1,4 +1,4 @@
-"""A hub with one record of every kind, which ops.txt gives it."""
+"""A hub with one record of every kind, made by playing tests/system/rights/ops.txt."""
 
 import http.client
 import json
@@ -15,8 +15,9 @@ from stage import BIN, PATIENCE_S, ROOT
 
 
 def copy_content(folder):
-    """With the staff's web page. A power bank asks who borrows it, since staff read that only of
-    an overdue loan, and it is overdue within hours. Children's classes get a second question."""
+    """Copies the example content, and turns on the staff web page. Lending a power bank asks for
+    the borrower's details: staff can read those only for an overdue loan, and a power bank is
+    overdue within hours. Children's classes get a second question."""
     shutil.copytree(os.path.join(ROOT, "kiosk-config"), folder)
     contact = "    contact: {phone: required, name: none}"
     questions = "    questions: [{id: medicine, kind: text, label: 要按时吃什么药吗？, max: 60}]"
@@ -48,7 +49,8 @@ class Station:
     def read_content(self):
         self.log = OpLog(self.hub, self.markers)
         rows = self.hub.rows("SELECT kind, id, body FROM content")
-        # A nested id of one word, such as "phone", may also be the name of a field.
+        # Collects the ids of the content. Ids nested in an object count only if they have a dash,
+        # because a single word such as "phone" may also be the name of a field.
         self.content_ids = {row["id"] for row in rows} | set(
             re.findall(r'"id": ?"(\w+-[^"]*)"', "".join(row["body"] for row in rows)))
         self.confidential = {row["id"] for row in rows
@@ -63,7 +65,8 @@ class Station:
                                                   "--rights", rights))[0]
 
     def is_confidential(self, name):
-        """Of a kind of request, an activity, a session or a ticket."""
+        """Returns whether the subject is confidential. `name` is a kind of request, an activity, a
+        session or a ticket."""
         if name not in self.subjects:
             rows = self.hub.rows("SELECT kind FROM request WHERE ticket = ?"
                                  " UNION SELECT session FROM booking WHERE ticket = ?", name, name)
@@ -71,9 +74,10 @@ class Station:
         return self.subjects[name].partition(".")[0] in self.confidential
 
     def call(self, key, path, body=None):
-        """(status, bytes) from the API."""
+        """Calls the API with this key, and returns the HTTP status and the response's bytes."""
         self.calls += 1
-        self.stage.clocks.pass_s(0.1)  # A key has ten calls a second.
+        # Time passes, because an API key may make only ten calls a second.
+        self.stage.clocks.pass_s(0.1)
         connection = http.client.HTTPConnection("127.0.0.1", self.hub.port, timeout=PATIENCE_S)
         try:
             connection.request(

@@ -74,7 +74,8 @@ class ComplainedOfTest(StageTest):
                              feedback.ticket)[0]["owner"]
 
     def pry(self, reader, barred):
-        """Returns what the member could do or read of these requests."""
+        """Tries, as the staff member `reader`, to take and read the complaints in `barred`. Returns
+        a description of each attempt that succeeded."""
         found = []
         for one in barred:
             page = "/counter/matter/" + one.ticket
@@ -106,7 +107,8 @@ class ComplainedOfTest(StageTest):
                                                  self.own.id, "--rights", "read,personal"))[0]
 
         def call(path):
-            self.stage.clocks.pass_s(0.1)  # A key has ten calls a second.
+            # Time passes, because an API key may make only ten calls a second.
+            self.stage.clocks.pass_s(0.1)
             with urllib.request.urlopen(urllib.request.Request(
                     self.hub.url + "/api/v1" + path, headers={"Authorization": "Bearer " + key}),
                     timeout=PATIENCE_S) as answer:
@@ -116,7 +118,8 @@ class ComplainedOfTest(StageTest):
                 if one.ticket in listed or ASKED_ABOUT in call("/requests/" + one.ticket)]
 
     def read_messages(self, hook, sent, barred):
-        """A message about a complaint tells no more than one about a confidential request."""
+        """Returns a description of each webhook message that reveals one of `barred` to be a
+        complaint. Such a message may tell no more than one about a confidential request."""
         def find(one):
             return [it for it in map(repr, hook.messages) if one.ticket in it.replace("-", "")]
         wait_until(lambda: find(sent[-1]) or find(sent[0]), "a message")
@@ -156,7 +159,8 @@ class ComplainedOfTest(StageTest):
         self.assertEqual(self.pry(self.first, [after]), [])
         self.check_reads(other, after)
 
-        # She was promised another reader, so that one's leaving changes nothing.
+        # The resident was promised that another manager, wang, would read her complaint. Even when
+        # wang leaves, the manager complained about cannot read it.
         self.stage.clocks.pass_s(2)
         self.hub.ctl("staff", "end", "--id", "wang")
         self.assertEqual(self.pry(self.first, [after]), [])

@@ -44,11 +44,13 @@ from writer import Writer
 DAY_S = 86400
 PC_LOAN = "/counter/shelf?code=POWR0020"
 OPEN = "coalesce(closed_at, 0) = 0"
-# Longer than any record is kept after its end.
+# More days than any record is kept after it is closed.
 LATER_DAYS = 800
-# A row of ops.txt with a free text or a phone number. The mark ~i stands for an id.
+# Matches a row of ops.txt that has a free text (written ~ and a letter) or a phone number. ~i
+# stands for an id, and does not count.
 HAS_TEXT = re.compile(r"~[^i]|'phone'")
-# The hub gets accounts at message providers, so it runs where there is nothing but loopback.
+# A command prefix that runs the test in a network namespace with nothing but loopback, because the
+# hub is given accounts at messaging providers.
 ISOLATED = ["unshare", "--map-root-user", "--net", "--mount", "sh", "-c",
             "mkdir -p /tmp/.X11-unix && mount -t tmpfs none /tmp/.X11-unix && ip link set lo up &&"
             ' YIZHAN_ISOLATED=1 exec "$@"', "-"]
@@ -104,7 +106,8 @@ class MarkerTest(StageTest):
     # ---- typing ----
 
     def type_on_phones(self):
-        """Returns the pages of the new tickets, whose addresses have the signed code."""
+        """Fills in the residents' phone forms with markers. Returns the paths of the new tickets'
+        pages, those from the kiosk too, each with its signed token."""
         poster = self.hub.rows("SELECT id FROM poster WHERE revoked_at = 0")[0]["id"]
         sheet = self.manager.get("/counter/ledger/posters/sheet/" + poster)
         link = next(one["href"] for one in sheet.anchors if one.get("id") == "poster-link")
@@ -114,8 +117,9 @@ class MarkerTest(StageTest):
         return ["/T/" + code.partition("/T/")[2] for code in self.typist.slips] + sorted(slips)
 
     def answer_settled_requests(self):
-        """Two residents read the result on the phone and at the kiosk, and are not satisfied. Only
-        then do staff get some of their forms."""
+        """Staff finish two requests. Their residents read the result on the phone and at the kiosk;
+        one rates it badly, and the other reopens her request. Some staff forms appear only after
+        that."""
         resident = self.resident.reader
         answers = ({"move": "confirm", "rating": "1"}, {"move": "reopen", "why": "1"})
         for path, code, answer in zip(self.slips, self.typist.slips, answers):
@@ -129,7 +133,8 @@ class MarkerTest(StageTest):
             self.writer.work_on(ticket)
 
     def remove_a_proposal(self):
-        """The reason can be read only where the posting came from a request."""
+        """Posts a request on the public board of small works, and removes the entry with a marker
+        as the reason. That reason can be read only for an entry that came from a request."""
         wall = "/counter/ledger/walls/works-wall"
         self.writer.fill("/counter/new/request/small-works")
         ticket = self.list_tickets()[-1]
@@ -141,20 +146,23 @@ class MarkerTest(StageTest):
             self.writer.fill("%s/%s/%s/write" % (wall, posting, entry))
 
     def lend_at_the_pc(self):
-        """It comes first, because the number can be read only when the loan is overdue."""
+        """Lends a power bank on the staff web page. This is done early in the test, because the
+        borrower's phone number can be read only once the loan is overdue."""
         self.manager.sign_in(self.station.badge + "\n " + self.station.pin)
         page = self.manager.get(PC_LOAN)
         self.writer.send(page, next(form for form in page.forms if "phone" in form.fields))
 
     def stop_a_card(self):
-        """The hub accepts only the number of a card, so this form gets no new marker."""
+        """Blocks a card by its phone number. The hub accepts only a number that has a card, so this
+        form gets the existing marker instead of a new one."""
         phone, = (one.text for one in self.markers.values() if one.name.startswith("card "))
         page = self.manager.get("/counter/ledger/cards/stop")
         self.writer.send(page, next(form for form in page.forms if "f.phone" in form.fields),
                          **{"f.phone": phone})
 
     def cancel_a_booked_session(self):
-        """A booking's phone number is shown only when the guest has to be rung up."""
+        """Cancels a session that has a booking, because staff are shown a booking's phone number
+        only when its holder has to be phoned."""
         self.log.catch_up()
         tickets = {one.op["ticket"] for one in self.markers.values()
                    if one.op and one.name == "book phone"}
@@ -167,7 +175,8 @@ class MarkerTest(StageTest):
                                  "move": "session_off", "why": "1"})
 
     def book_a_child_for_today(self):
-        """The crawl books a later day, on which the child cannot be checked in yet."""
+        """Books a child into the earliest booked session of the after-school class. The automatic
+        form filling books a later day, on which the child cannot be checked in yet."""
         session = self.hub.rows("SELECT session FROM booking WHERE programme = 'half-past-four'"
                                 " ORDER BY op")[0]["session"]
         page = self.manager.get("/counter/new/book/half-past-four?session=" + session)
@@ -175,7 +184,8 @@ class MarkerTest(StageTest):
                          **{"f.session": session})
 
     def paste_sign_ups(self):
-        """The first line is booked as it was read, and the second as staff have typed it anew."""
+        """Pastes a list of two sign-ups into a session's page. The first line is booked as the hub
+        parsed it, and the second as staff have retyped it."""
         def find_form(page):
             return next(form for form in page.forms if "/signups/" in form.action)
 
@@ -221,7 +231,9 @@ class MarkerTest(StageTest):
         self.cancel_a_booked_session()
         self.others.type(self.public[1] + "/street-light")
         self.typist.sync()
-        self.hub.wait_report("use", what="missed")  # It follows the end of that visit.
+        # The kiosk reports its searches without a result only after the visit has ended, so the
+        # test waits for that report.
+        self.hub.wait_report("use", what="missed")
         self.log.catch_up()
 
     def check_coverage(self):
@@ -240,13 +252,15 @@ class MarkerTest(StageTest):
             if not any(one == box or box.endswith(".") and one.startswith(box)
                        for one in self.typist.boxes):
                 miss("the text box " + box, "type_at_kiosk does not reach it")
-        # A kind that was made here has had a marker in every field that its form has.
+        # Checks that every kind of op with a text was made. A kind that was made here has had a
+        # marker in every field of its form.
         made, examples = {op["kind"] for op in self.log.ops if op["is_accepted"]}, read_examples()
         kinds = list_kinds()
         self.assertLessEqual(made, set(kinds))
         for kind in set(kinds) - made:
             has_text = kind not in examples or HAS_TEXT.search("\n".join(examples[kind]))
-            # An edit changes only content, and only a kiosk of 0.8 sends search_miss.
+            # Two kinds are exempt: "edit" changes only public content, and only a kiosk of release
+            # 0.8 sends "search_miss".
             if has_text and kind not in ("edit", "search_miss"):
                 miss("the op " + kind, "it was never made, and ops.txt has a text for it or no row")
         marked = {one.op["kind"] for one in self.markers.values() if one.op}
@@ -277,7 +291,8 @@ class MarkerTest(StageTest):
         return reader.survey(*requests, *loans, *slips, *self.list_telling())
 
     def list_telling(self):
-        """For each field, some pages that have shown it to the manager."""
+        """Returns, for each field, up to four paths of pages that have shown its marker to the
+        manager."""
         paths = collections.defaultdict(set)
         for text, where in self.manager.saw.items():
             marker = self.markers[text]
@@ -290,7 +305,8 @@ class MarkerTest(StageTest):
 
     def may_read(self, reader, marker):
         if reader.role in rules.CLERKS and marker.op:
-            # The op of a wish or of a warden's report files a request without naming its ticket.
+            # The ticket is looked up by the op, because the op of a wish or of a building
+            # representative's report files a request without naming its ticket.
             filed = self.hub.rows("SELECT ticket FROM request WHERE op = ?", marker.op["n"])
             if is_for_every_clerk(self.hub.rows, (filed[0] if filed else marker.op)["ticket"]):
                 return True
@@ -347,7 +363,9 @@ class MarkerTest(StageTest):
                     may_read = not paths
                 elif (not may_read and reader.role in rules.CLERKS
                       and matches(marker.name, rules.COPIED_INTO_REQUESTS)):
-                    if any(map(self.is_waiting_request, paths)):  # The search finds it too.
+                    # Desk staff may see this contact on a request that waits to be taken, and so
+                    # also in search results that list that request.
+                    if any(map(self.is_waiting_request, paths)):
                         paths = [path for path in paths if not self.is_waiting_request(path)
                                  and not path.startswith("/counter/search?")]
                     may_read = not paths
@@ -355,7 +373,7 @@ class MarkerTest(StageTest):
                     self.report("shown", marker, name_page(reader, paths))
 
     def check_speech(self):
-        self.others.reply(self.slips[2][3:13])  # the confidential request
+        self.others.reply(self.slips[2][3:13])  # This is the slip of the confidential request.
         self.log.catch_up()
         self.typist.read_slip(self.typist.slips[2], list(self.markers)[-1:])
         self.typist.listen_to_slips()
@@ -430,7 +448,8 @@ class MarkerTest(StageTest):
         self.check_coverage()
         self.search_files("plain")
         self.check_erasure()
-        # A page whose query has failed shows no marker either.
+        # The log must have no database errors, because a page whose query failed would also show no
+        # marker and so pass.
         logged = pathlib.Path(self.hub.log).read_text("utf-8")
         self.assertEqual(set(re.findall(r"Z (error db: .*)", logged)), set())
         if self.findings:

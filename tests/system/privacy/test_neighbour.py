@@ -25,7 +25,7 @@ HER_TURN_S = 90 * 60
 
 class NeighbourTest(StationTest):
     def give_her_tickets(self):
-        """She books the turn at 10:30, and leaves a message about him."""
+        """A resident books the time slot at 10:30, and leaves a message about her neighbour."""
         typed = {"f." + name: value for name, value in HAIRCUTS.items()}
         self.manager.publish(submit(self.client, self.open("content/series/new"), 'id="editor"',
                                     {"do": "publish", "f.category": "together", **typed}))
@@ -67,7 +67,9 @@ class NeighbourTest(StationTest):
             self.kiosk.screenshot(f"{os.environ['YIZHAN_SHOTS']}/{self.own.id}-{name}.png")
 
     def try_number(self, phone):
-        """Returns what he reads, without the times of day, and what the desk finds."""
+        """The neighbour types this phone number at the kiosk to ask for its tickets. Returns the
+        screens' text, without the times of day, and what staff at the desk then find for his
+        call."""
         self.open_ways()
         self.shoot("ways")
         self.tap("tickets.phone", *keys(phone))
@@ -96,7 +98,8 @@ class NeighbourTest(StationTest):
         self.kiosk.end_visit()
 
     def read_as_finder(self):
-        """He has her slip, and adds to her answer. Only staff see the two side by side."""
+        """The neighbour has found the resident's slip, and adds text to her answer in the booking
+        form. Only staff may see the two texts side by side."""
         self.open_ways()
         seen = self.tap("tickets.number", *keys(self.code), "tickets.go").text()
         seen += self.kiosk.wait(lambda tree: HAIRCUTS["name"] in tree.text(), "her ticket").text()

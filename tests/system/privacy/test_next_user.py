@@ -40,7 +40,8 @@ CONFIDENTIAL = """requests:
 NOTE_SHOWN = "addEventListener('pageshow', () => window.isLeft = false)"
 LISTED = "[...document.querySelectorAll('#kept li a')].map(link => link.pathname)"
 PHONE_START = "1381234"
-# Answers whatever the form shows, and returns whether it has a box for free text.
+# JavaScript that fills in every visible field of the form, and returns whether it has a box for
+# free text.
 FILL = """((words, name, phone) => {
     const form = document.querySelector("form.ask");
     const free = (form.querySelector(".form-help")?.dataset.fields ?? "").split(" ");
@@ -67,7 +68,8 @@ FILL = """((words, name, phone) => {
 SEEN = """JSON.stringify([document.body.innerText, {...localStorage}, {...sessionStorage},
     [...document.querySelectorAll("input, textarea")].map(one => one.value)])"""
 IS_SETTLED = "!document.documentElement.hidden && !document.querySelector('form[hidden]')"
-# The browser would suggest the text of such a field to the next user.
+# JavaScript that lists the fields that hold the given text and lack autocomplete="off". The browser
+# would suggest their text to the next user.
 SUGGESTED = """[...document.querySelectorAll("input:not([type=hidden])")].filter(one =>
     one.value.includes(%s) && one.autocomplete !== "off").map(one => one.name)"""
 
@@ -87,7 +89,9 @@ class NextUserTest(StageTest):
         self.suggested = self.browser.value(SUGGESTED % json.dumps(words))
 
     def send(self):
-        for _ in range(2):  # A report that is like an earlier one is asked about.
+        # Submits the form. It may have to be sent twice, because the hub first asks whether a
+        # report is the same as a similar earlier one.
+        for _ in range(2):
             if not self.browser.value("location.pathname.startsWith('/T/')"):
                 self.browser.follow("form.ask > button.primary")
         self.assertIn("/T/", self.browser.value("location.pathname"), self.browser.text())
@@ -102,7 +106,7 @@ class NextUserTest(StageTest):
         self.browser.click("#remove summary")
         self.browser.follow("#remove button")
 
-    # ---- stories: each returns whether her ticket may still be listed ----
+    # ---- scenarios: each returns whether the resident's ticket may still be listed ----
 
     def sends(self):
         self.fill(WORDS)
@@ -174,7 +178,9 @@ class NextUserTest(StageTest):
     # ---- the next user ----
 
     def look(self, where):
-        def read():  # A page that has held her answers replaces itself.
+        # Reading may fail at first, because a page that has held the previous user's answers
+        # reloads itself.
+        def read():
             with contextlib.suppress(RuntimeError):
                 return self.browser.run("new Promise(done => setTimeout(done)).then(() =>"
                                         " %s && %s)" % (IS_SETTLED, SEEN))
@@ -190,7 +196,8 @@ class NextUserTest(StageTest):
         return entry["url"]
 
     def list_tickets_in_history(self):
-        """Presses Back to the first entry and Forward to the last, and returns tickets' pages."""
+        """Goes Back to the first entry of the browser's history and Forward to the last. Returns
+        the paths of the ticket pages that were shown on the way."""
         history = self.browser.ask("Page.getNavigationHistory")
         shown = []
         back = reversed(range(history["currentIndex"]))
@@ -220,7 +227,8 @@ class NextUserTest(StageTest):
         self.browser = Browser((390, 844), os.path.join(self.stage.folder, "chromium.log"),
                                is_whole=is_whole)
         self.addCleanup(self.browser.close)
-        # The whole browser keeps a page that is left, and Back shows it with its variables.
+        # The full browser keeps a page in memory after it is left, and Back shows it again with its
+        # variables.
         self.browser.ask("Page.enable")
         self.browser.ask("Page.addScriptToEvaluateOnNewDocument", source=NOTE_SHOWN)
 
@@ -301,7 +309,8 @@ class NextUserTest(StageTest):
                       % (browser.value(LISTED).index(other) + 1))
         self.assertEqual(browser.value(LISTED), [answered, withdrawn])
 
-        # She reads her ticket in this tab, and in another one with Forward still to go.
+        # The resident reads her ticket in this tab, and in another tab that still has Forward
+        # history.
         browser.follow("#kept a")
         first = browser.tabs()[0]
         browser.use_tab(browser.ask("Target.createTarget", url="about:blank")["targetId"])

@@ -34,7 +34,8 @@ class PhoneReadersTest(StationTest):
         return self.browser.value(f"document.querySelector('form.ask').elements['{name}'].value")
 
     def send(self, **answers):
-        """Returns the path of the ticket's page."""
+        """Fills in the form with these answers, gives all consents and submits it. Returns the path
+        of the new ticket's page."""
         self.browser.run("""{ const form = document.querySelector("form.ask");
             for (const [name, value] of Object.entries(%s)) form.elements[name].value = value;
             for (const one of form.querySelectorAll("[name^='f.reader.']")) one.checked = true;
@@ -52,7 +53,8 @@ class PhoneReadersTest(StationTest):
         return self.browser.value("[...document.querySelectorAll('#kept a')].map(a => a.pathname)")
 
     def change_language_with_an_answer(self):
-        """The other answers are carried over in the tab's storage, but this one is never there."""
+        """Checks that following the language link saves the form's draft in the browser's storage,
+        but never the field f.answer."""
         browser = self.browser
         browser.click("[name='f.may_answer']")
         browser.click("[name='f.answer']")
@@ -76,7 +78,7 @@ class PhoneReadersTest(StationTest):
             self.assertEqual(line.split(" · ")[0], listed)
 
     def use_her_phone(self):
-        """She reports a stair light, books, and complains about her pay."""
+        """The resident reports a stair light, books, and complains about her pay."""
         browser = self.browser
         self.open("/S/demo")
         self.assertIn("现在有人值班", browser.text())
@@ -147,7 +149,7 @@ class PhoneReadersTest(StationTest):
         self.look("forgotten")
         self.assertNotIn("yizhan.", self.read_storage())
 
-        # A full name also serves a form that is content with a surname.
+        # A stored full name also fills in a form that needs only a surname.
         contact = json.dumps({"phone": PHONE, "name": NAME})
         browser.run(f"localStorage['yizhan.contact'] = '{contact}'")
         self.open(TOMORROW)
@@ -160,7 +162,8 @@ class PhoneReadersTest(StationTest):
         self.assertNotIn(NAME, self.read_storage())
         browser.run("localStorage.clear()")
 
-        # The address of a confirmation may be in the history, or may have been forwarded.
+        # Opening a ticket's confirmation URL must store nothing on the phone, because that URL may
+        # come from the browser's history or have been forwarded.
         self.open(tickets[0] + "?new=1")
         self.assertEqual(self.list_kept(), [])
         self.assertIn("还没有记着", browser.text())

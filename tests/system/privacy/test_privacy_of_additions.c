@@ -1,5 +1,5 @@
-/* Added words and corrected answers are personal, so the hub sends a kiosk neither in its feed nor
- * in the answer to a slip. */
+/* Text that a resident adds to a request and her corrected form answers are personal. Tests that
+ * the hub sends a kiosk neither, in its feed or in its response to a scanned slip. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -58,7 +58,8 @@ static void look_up(struct world *world, const char *ticket, const char *token)
     world_settle(world);
 }
 
-/* The answer is encrypted for the member, so what she reads is added to what the kiosk heard. */
+/* Opens the request as this staff member. The hub's response is encrypted for her, so its decrypted
+ * text is added to the record of what the kiosk received. */
 static void open_as(struct world *world, const struct clerk *clerk, const char *ticket)
 {
     json_auto_t *answer = ask_sealed(world, clerk, "matter", ticket, "");

@@ -30,7 +30,8 @@ HOLDERS_MOVES = ("withdraw", "confirm", "reopen", "rate", "add_words", "cancel",
 BASE32 = "0123456789ABCDEFGHJKMNPQRSTVWXYZ"
 TOKEN = r"[0-9A-Z]{10}\.[0-9A-Z]{114}"
 CODE = r"(?<![\d-])(\d\d ?\d\d ?\d\d ?\d\d)(?![\d-])"
-HAIRCUT = {"days": "tue", "hours": "10:30-12:00", "where": "大厅"}  # Its check-in is open.
+# At the test's time, check-in for this session is open.
+HAIRCUT = {"days": "tue", "hours": "10:30-12:00", "where": "大厅"}
 SCHOOL = {"days": "school-day", "hours": "16:30-18:00", "where": "东屋"}
 REPAIR = ("menu.services item.*home-repair item.go field.what.tap form.next place.*estate-1 place.3"
           " place.2 201 form.next %s contact.agree submit")
@@ -38,7 +39,7 @@ REPAIR = ("menu.services item.*home-repair item.go field.what.tap form.next plac
 
 @dataclasses.dataclass
 class Slip:
-    """What only the resident has. `link` is NUMBER.TOKEN."""
+    """The secrets of a slip, which only the resident has. `link` is NUMBER.TOKEN."""
 
     link: str
     code: str
@@ -55,7 +56,8 @@ def read_code(text):
 
 
 def derive_code(number):
-    """The short code that release 0.8 printed."""
+    """Returns the short code that release 0.8 printed on a slip, which is derived from the ticket
+    number alone."""
     return "%08d" % (sum(BASE32.index(c) << 5 * (5 - i) for i, c in enumerate(number[3:9])) % 10**8)
 
 
@@ -95,7 +97,9 @@ class TicketNumberTest(StationTest):
             self.hub.ctl("request", slip.number, move, "--by", "chen", "--note", "办好了")
 
     def go(self, way):
-        """Taps these patterns of ids, on whichever page they are, and types the numbers."""
+        """Performs the space-separated steps in `way`. A word of digits is typed on the keypad. Any
+        other word is a glob pattern for the id of a control, which is tapped on whichever page it
+        is."""
         tree = self.kiosk.settled()
         for word in way.split():
             for step in ["key." + digit for digit in word] if word.isdigit() else [word]:
@@ -132,7 +136,8 @@ class TicketNumberTest(StationTest):
         return Slip(re.search(TOKEN, tree.of_role("qr")[0].value)[0], read_code(tree.text()))
 
     def send_form(self, path):
-        """Gives each question its first answer. Returns None if that is not enough."""
+        """Submits the phone form at `path` with the first option for each question, and returns the
+        new Slip. Returns None if that does not complete the form."""
         forms = [form for form in self.phone.get(path).forms if "f.consent" in form.fields]
         if not forms:
             return None
@@ -151,7 +156,8 @@ class TicketNumberTest(StationTest):
         return Slip(link, read_code(re.sub("<[^>]*>", " ", page)))
 
     def use_every_form(self):
-        """Returns two slips for each form: of an open request, and of one that is done."""
+        """Submits each phone form twice, and has staff finish one of the two requests. Returns all
+        the slips."""
         index = self.phone.get("/R/" + self.own.id).body.decode()
         paths = sorted(set(re.findall(f"/R/{self.own.id}/[\\w-]+", index)))
         done = list(filter(None, map(self.send_form, paths)))
@@ -164,7 +170,8 @@ class TicketNumberTest(StationTest):
     # ---- the member ----
 
     def read_all(self, slips):
-        """All that she is shown without printing a slip again."""
+        """Collects everything about these tickets that staff can see without reprinting a slip:
+        pages, exports, API responses and chat messages."""
         paths = {"/counter", "/counter/guests", "/counter/requests"}
         for slip in slips:
             paths |= {f"/counter/matter/{slip.number}", f"/counter/new/booked/{slip.number}"}
@@ -179,7 +186,8 @@ class TicketNumberTest(StationTest):
                 call.full_url += "/" + slip.number
             with urllib.request.urlopen(call) as answer:
                 texts.append(answer.read().decode())
-        self.stage.clocks.pass_s(6 * 60)  # The group chat gets its news in bundles.
+        # Time passes, because the hub collects its group chat messages and sends them in batches.
+        self.stage.clocks.pass_s(6 * 60)
         texts += [str(message) for message in self.chat.wait_for(1)]
         texts += map(str, self.hub.rows("SELECT body, data FROM op"))
         return "\n".join(texts)
@@ -194,17 +202,21 @@ class TicketNumberTest(StationTest):
                 self.assertNotIn(slip.link, text)
 
     def present(self, key):
-        """Scans a QR code's text, or types a number or a short code."""
+        """Looks a ticket up at the kiosk. `key` is a QR code's text, which is scanned, or a ticket
+        number or short code, which is typed."""
         self.go_home()
         if "/T/" in key:
             return self.kiosk.scan_until(key, lambda tree: tree.screen == "ticket")
         self.go("menu.tickets tickets.number")
-        self.kiosk.type(key[:4])  # A longer burst would be taken for a scan.
+        # The key is typed in two parts, because the kiosk would take a longer burst of keystrokes
+        # for a scan.
+        self.kiosk.type(key[:4])
         self.kiosk.type(key[4:])
         return self.kiosk.tap("tickets.go")
 
     def press_everything(self, key):
-        """Presses each button of the ticket's page, and then whatever would send it."""
+        """Opens the ticket's page with `key` and presses each of its buttons in turn, followed by
+        any button that confirms the action."""
         pressed = set()
         for _ in range(12):
             tree = self.present(key)
@@ -320,18 +332,22 @@ class TicketNumberTest(StationTest):
         kinds = {row["kind"] for row in self.read_kiosk("SELECT kind FROM op")}
         self.assertEqual(kinds & set(HOLDERS_MOVES), set())
 
-        # The residents' own codes work, also offline.
+        # The short codes on the residents' own slips do allow changes, also while the kiosk is
+        # offline.
         self.present(opened.code)
         self.go("ticket.withdraw submit")
         self.present(course.code)
         self.go("ticket.dates dates.cancel submit")
-        self.kiosk.stop()  # It would wait a while before it tries the hub again.
+        # The kiosk is stopped, because it would otherwise wait a while before it tries the hub
+        # again.
+        self.kiosk.stop()
         self.hub.start()
         self.kiosk.start()
         self.assertEqual(self.list_moves(),
                          [("withdraw", opened.number)] + [("cancel", one) for one in dates[1:]])
 
-        # Another kiosk asks the hub. It has no printer.
+        # A second kiosk does not know the short code, and looks it up at the hub. This kiosk has no
+        # printer.
         self.kiosk = self.own.start_kiosk(printer="none:")
         self.present(done.code)
         self.go("rating.5 ticket.confirm")
@@ -391,7 +407,7 @@ class TicketNumberTest(StationTest):
         self.assertEqual((status, bool(password), bool(replaced)), (200, True, True))
         self.assertNotEqual(replaced, password)
 
-        # Staff can do the same at a kiosk, which then prints the new slip.
+        # Staff can also void a slip at a kiosk, which then prints the new one.
         self.open_as_staff(lost)
         printed = len(self.kiosk.slips())
         self.go("guest.void")

@@ -1,7 +1,7 @@
-/* Anybody can type anybody's phone number, so no answer may tell whether that number has a
- * confidential ticket. Two stations play the same history, except that the confidential tickets
- * have the other number of each pair. A stranger then types both numbers wherever he can, and must
- * read the same at both stations. */
+/* Anybody can type anybody's phone number, so no screen or page may reveal whether that number has
+ * a confidential ticket. The test runs twice with pairs of phone numbers, giving the confidential
+ * tickets to the first number of each pair and then to the second. A stranger types both numbers
+ * wherever he can, and must read the same in both runs. */
 #include <assert.h>
 
 #include "base/scope.h"
@@ -20,8 +20,8 @@
 #define SECRET_EVENT "advice"
 #define SECRET_FORM "repair"
 
-/* The content allows a number CAP open bookings. A phone may send fewer than FLOOD forms with one
- * number at once. */
+/* The content allows each phone number CAP open bookings. Fewer than FLOOD forms may be sent with
+ * one phone number before the rate limit applies. */
 constexpr int CAP = 3;
 constexpr int FLOOD = 12;
 constexpr int ANSWERS_MAX = 2000;
@@ -79,7 +79,7 @@ static void book_at_desk(const char *session, const char *number)
     (void)holder_book_at_desk(session, 1, TEXT("phone=%s&", number));
 }
 
-/* No phone can send a confidential form. */
+/* Files the confidential request at the kiosk, because no phone can send a confidential form. */
 static void file_at_kiosk(struct transcript *transcript, const char *number)
 {
     come(nullptr);
@@ -122,7 +122,8 @@ static void borrow(struct transcript *transcript, const char *number)
     go("thing.back");
 }
 
-/* Kiosk and phone show these lists after a texted code. */
+/* Adds to the transcript the requests and bookings of this phone number, as kiosk and phone list
+ * them after the number has been verified by SMS. */
 static void look_up(struct transcript *transcript, const char *number)
 {
     unsigned char contact[HASH_SIZE];
@@ -143,7 +144,8 @@ static void open_on_phone(struct transcript *transcript, const char *number)
     note_page(transcript);
 }
 
-/* The screen offers this only for the ordinary event, so the stranger's op is sent directly. */
+/* Submits a check-in by phone number as an op, and notes the verdict. The screen is bypassed,
+ * because it offers this only for the ordinary event. */
 static void check_in_directly(struct transcript *transcript, const char *session,
                               const char *number)
 {
@@ -157,7 +159,8 @@ static void check_in_directly(struct transcript *transcript, const char *session
     note(transcript, reason_word(answer.verdict.reason));
 }
 
-/* The confidential event, the children's class and the ordinary talk all begin at 15:00. */
+/* Tries to check in by phone number at the confidential event, the children's class and the
+ * ordinary talk, which all begin at 15:00. */
 static void check_in(struct transcript *transcript, int day, const char *number)
 {
     const char *guarded[] = {name_session(SECRET_EVENT, day), name_session("class", day)};
@@ -174,7 +177,8 @@ static void check_in(struct transcript *transcript, int day, const char *number)
 
 /* ---- one pair of numbers ---- */
 
-/* The stranger does not see these answers. */
+/* Makes the confidential tickets for this phone number. The resulting screens are left out of the
+ * stranger's transcript. */
 static void make_confidential(enum way way, const char *session, const char *number)
 {
     static struct transcript unseen;
@@ -198,7 +202,7 @@ static void pry(struct transcript *transcript, enum way way, int day, const char
     void (*book)(struct transcript *, const char *, const char *) =
         way == AT_KIOSK ? book_at_kiosk : book_on_phone;
     look_up(transcript, number);
-    /* He counts how many ordinary bookings the number may still make. */
+    /* The stranger counts how many ordinary bookings the phone number may still make. */
     for (int i = 0; i <= CAP; i++) {
         book(transcript, name_session("lunch", day), number);
         book(transcript, name_session("talk", day + i), number);
@@ -210,7 +214,7 @@ static void pry(struct transcript *transcript, enum way way, int day, const char
         return;
     }
     open_on_phone(transcript, number);
-    /* He counts how many forms it may still send. */
+    /* The stranger counts how many forms may still be sent with the phone number. */
     for (int i = 0; i < FLOOD && phone.status != 429; i++) {
         file_on_phone(transcript, number);
     }
@@ -219,7 +223,7 @@ static void pry(struct transcript *transcript, enum way way, int day, const char
     move_to(transcript, secret, number);
 }
 
-/* A station's pages take requests once it has a poster. */
+/* Adds a poster, because a station's phone pages accept requests only once it has one. */
 static void add_poster(void)
 {
     struct verdict verdict;
@@ -240,7 +244,9 @@ static void play(int hers, struct transcript *transcript)
         for (enum way typed = 0; typed < AT_DESK; typed++, day++) {
             const char *numbers[] = {TEXT("1370000%02d00", day), TEXT("1370000%02d01", day)};
             make_confidential(made, name_session(SECRET_EVENT, day), numbers[hers]);
-            world.random = (uint64_t)day; /* The stranger draws the same ticket numbers. */
+            /* The random seed is reset, so that the stranger gets the same ticket numbers in both
+             * runs. */
+            world.random = (uint64_t)day;
             pry(transcript, typed, day, numbers[0]);
             pry(transcript, typed, day, numbers[1]);
         }
@@ -277,7 +283,8 @@ static void test_no_answer_differs(void)
         }
     }
     CHECK(has_answer(&first, "没有查到这个号码的位子") && has_answer(&first, "这两项对不上"));
-    /* Ordinary events still refuse, at the kiosk and on the phone. */
+    /* Ordinary events must still refuse a second booking and one over the limit, at the kiosk and
+     * on the phone. */
     CHECK(has_answer(&first, "这个号码已经约了这一场"));
     CHECK(has_answer(&first, "这个号码已经有 3 个预约"));
     CHECK(has_answer(&first, "这个手机号已经约了这一场"));
@@ -316,7 +323,9 @@ static void test_a_late_borrower_is_sent_to_the_desk(void)
     come(label);
     go("submit field.name WANG name.done 13700000003 contact.agree");
     CHECK(!HAS(read_screen(), "到服务台问"));
-    for (int day = 5; day <= 12; day += 7) { /* It is overdue, and then she is to pause. */
+    /* On day 5 the loan is overdue, and on day 12 the borrower is barred for a while. The screen
+     * must refuse a new loan without revealing either reason. */
+    for (int day = 5; day <= 12; day += 7) {
         holder_set_time(day, 10, 0);
         borrow(&read, "13700000003");
         const char *screen = read.answers[read.n - 1];

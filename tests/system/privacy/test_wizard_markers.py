@@ -72,7 +72,8 @@ class WizardMarkerTest(test_markers.MarkerTest):
         self.read_as_viewer()
 
     def read_at_neighbour(self):
-        """A rest stop opens nearby. Its visitor reads what its kiosk says of the centre."""
+        """Opens a riders' rest stop near the community centre, and checks what a visitor to the
+        rest stop's kiosk can read about the centre."""
         own = self.station.own
         client = Client(own.hub.port)
         client.sign_in(own.hub.ctl("staff", "add", "--id", "street", "--name", "赵姐", "--role",
@@ -96,9 +97,11 @@ class WizardMarkerTest(test_markers.MarkerTest):
         self.assertFalse(self.findings, "\n".join(self.describe_findings()))
 
     def fill_the_figures(self):
-        """Adds a resident, and a kiosk's day on which a visitor has searched for a marker."""
+        """Gives the statistics personal data to leak: a resident in the register, and a day's usage
+        report with a search for a marker."""
         here, kiosk = self.station.own.id, self.station.kiosk
-        if self.hub.rows("SELECT id FROM content WHERE kind = 'estate'"):  # A point has none.
+        # A station of the kind "point" has no estates.
+        if self.hub.rows("SELECT id FROM content WHERE kind = 'estate'"):
             submit(self.manager, self.manager.get(f"/counter/ledger/people/new/{here}-estate-1/3"),
                    "f.unit", {"f.name": self.markers.new("f.name", "the register"), "f.unit": "1",
                               "f.room": "201", "part": "people.save"})
@@ -113,7 +116,8 @@ class WizardMarkerTest(test_markers.MarkerTest):
         self.hub.wait_report("use", what="missed")
 
     def follow_every_link(self, viewer):
-        """Returns the addresses that she was led to. Earlier years are empty, and are left out."""
+        """Follows every link as the read-only account `viewer`, and returns the paths reached.
+        Pages of earlier years are empty, and are left out."""
         paths = ["/counter"]
         for path in paths:
             page = viewer.get(path)
@@ -133,7 +137,8 @@ class WizardMarkerTest(test_markers.MarkerTest):
         return paths
 
     def read_as_viewer(self):
-        """A viewer follows every link, and tries each address where the manager saw a marker."""
+        """An account with the read-only role "viewer" follows every link, and tries each address
+        where the manager saw a marker."""
         self.fill_the_figures()
         viewer = Reader(self.station, "a viewer", self.station.hire("viewer", self.station.own.id))
         paths = self.follow_every_link(viewer)
@@ -151,7 +156,8 @@ class WizardMarkerTest(test_markers.MarkerTest):
         self.check_that_no_kiosk_knows_the_viewer()
 
     def check_that_no_kiosk_knows_the_viewer(self):
-        """The feed keeps its order, so the kiosk has passed her account once it has a later one."""
+        """Checks that the hub does not send a viewer's account to kiosks. The feed is ordered, so
+        once the kiosk has a later account, it would also have received the viewer's."""
         def list_ids():
             path = os.path.join(self.station.kiosk.data, "kiosk.db")
             return [row["id"] for row in database.rows(path, "SELECT id FROM member", [])]

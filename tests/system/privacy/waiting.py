@@ -1,4 +1,4 @@
-"""Decides, apart from the hub's code, which requests every clerk of the station may read."""
+"""Decides, independently of the hub's code, which requests every clerk of the station may read."""
 
 import json
 import re
@@ -7,8 +7,9 @@ COMPLAINT = re.compile(r'"complaint[".]')
 
 
 def is_for_every_clerk(rows, ticket):
-    """Whether nobody has taken the request, and it is neither confidential, a twin nor a complaint
-    about staff. `rows` runs a query in the hub's database, and returns a list."""
+    """Returns whether the request is untaken, and is neither confidential, nor of an ordinary kind
+    with a confidential kind's title, nor a complaint about staff. `rows` runs a query in the hub's
+    database, and returns a list."""
     found = rows("SELECT r.kind, o.body, r.corrected_body FROM request r JOIN op o ON o.n = r.op"
                  " WHERE r.ticket = ? AND r.state = 'filed'", ticket or "")
     if not found:

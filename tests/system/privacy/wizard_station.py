@@ -8,7 +8,8 @@ import stations
 
 
 def start(stage, answers):
-    """Returns the station, whose client is signed in as its manager, and its kiosk."""
+    """Starts a hub with a station made from these wizard answers. Returns the station, whose client
+    is signed in as its manager, and its kiosk."""
     own = stations.start_empty_hub(stage)
     own.hub.stop()
     own.hub.options = ["--phones", "on", *hall_television.make_options()]

@@ -1,4 +1,5 @@
-"""Fills in every web form that has a text field, and follows it until the hub has made an op."""
+"""Fills in every web form that has a text field with markers (unique texts that the test traces),
+and follows it until the hub has made an op."""
 
 import collections
 import copy
@@ -9,25 +10,29 @@ import zlib
 from clocks import MORNING
 from reader import ID, Walk, part_of
 
-# These would end the writer's login or the kiosk's, or discard what was typed.
+# These forms are never sent: they would end the test's login or the kiosk's, or discard what was
+# typed.
 NOT_SENT = re.compile(r"/(out|in|link|unlink|draft)$|/admin/(end|retire|renew|kiosk|badge)\b")
 NUMBERS = ("1", "101", "1950", "19500101")
 MOMENTS = {"day": MORNING.date().isoformat(), "days": MORNING.date().isoformat(), "time": "09:30"}
 TEXT_TYPES = ("textarea", "input", "text", "tel", "search", "password", "email", "url", "file")
 MAIN_BUTTON = re.compile(r"\b(filled|primary)\b")
 WAITING_BUTTON = re.compile(r"<button disabled[^>]*" + MAIN_BUTTON.pattern)
-# Search words that staff attach to an item become content.
+# Matches the names of the parts by which staff attach search words to an item. Those words become
+# public content.
 PUBLISHES = re.compile(r"to\.[a-z]+\.")
-# The forms that go on over several pages.
+# The paths of the forms that span several pages.
 IN_STEPS = ("/counter/ledger", "/counter/import")
 STEPS_MAX = 40
-# After these a request is no longer the writer's to work on.
+# After these actions on a request, the test's staff member can no longer work on it.
 LAST_MOVES = ("/done", "/refuse", "/refer", "/transfer")
-# A transfer to this value and those that begin with it makes a job instead.
+# A transfer whose target begins with this prefix makes a job for an outside party instead.
 TO_OFFICE = "job:"
-# With this tick or this move, a clerk shows her words to every resident of a merged group.
+# With the checkbox FOR_GROUP or the button REPLY_ALL, a staff member shows her text to the
+# residents of all requests that were merged together.
 FOR_GROUP, REPLY_ALL = "for_group", "reply_all"
-# The second tick would rule out the consent to outside readers.
+# These checkboxes are never ticked. "f.withheld" would rule out the resident's consent to outside
+# systems that read the request.
 NOT_TICKED = (FOR_GROUP, "f.withheld")
 TABLE = "姓名,现住址,手机号码\n%s,纺机新村3栋2单元501室,%s\n"
 
@@ -50,19 +55,22 @@ def has_text(form):
 
 
 def has_several(form):
-    """Whether it is a ledger's form of several fields."""
+    """Returns whether this is a staff form with several fields on one page, which is recognised by
+    its hidden "-was" fields."""
     return any(name.endswith("-was") for name in form.fields)
 
 
 def name_field(form, control):
-    """A ledger's page has one field, and says in another which it is."""
+    """Returns the name of the control's field. A staff page that asks for a single value has that
+    name in its hidden field `input`."""
     return form.fields["input"][0] if "input" in form.fields else control["name"]
 
 
 def choose(form):
-    """Keeps what the page has chosen. Otherwise it takes the first entry of a list, the first tick
-    of a group, and the last radio button, which is "in my own words" where there is such a one. An
-    answer on which a text field depends is preferred."""
+    """Returns a value for each choice in the form, keeping what the page has preselected. Otherwise
+    it takes the first entry of a list, the first box of a group, and the last radio button, which
+    is "in my own words" if that is offered. An answer on which a text field depends is
+    preferred."""
     values, groups = {}, set()
     for one in form.controls:
         name, value, kind = one["name"], one.get("value", ""), one.get("type", one["tag"])
@@ -90,13 +98,15 @@ def choose(form):
 
 
 def list_other_answers(form):
-    """The answers that replace one question with another. choose() avoids them."""
+    """Returns the answers, each as {field: value}, that make the form replace one question with
+    another. choose() avoids them."""
     conditions = {one["data-if"] for one in form.controls}
     return [dict([one.split("=", 1)]) for one in sorted(conditions) if "!" + one in conditions]
 
 
 def list_forms(page):
-    """The forms that may be sent. One with several moves counts once for each."""
+    """Returns the page's forms that the test may submit. A form with several "move" buttons is
+    listed once for each."""
     forms = []
     for form in page.forms:
         if form.in_main and form.method == "POST" and not NOT_SENT.search(form.action):
@@ -111,12 +121,14 @@ class Writer:
     def __init__(self, reader):
         self.reader, self.station = reader, reader.station
         self.walk = Walk(self.station)
-        self.sent = set()  # the forms, by their keys
-        self.fields = collections.defaultdict(list)  # (form's key, field): the markers
-        self.buttons = {}  # the page of each form without a text field
+        self.sent = set()  # The keys of the forms that were sent.
+        # Maps (form's key, field) to the markers typed there.
+        self.fields = collections.defaultdict(list)
+        self.buttons = {}  # Maps the key of each form without a text field to the path of its page.
 
     def key(self, form):
-        """Forms with one key are made by the same code, and their texts have the same readers."""
+        """Returns a key for the form. Forms with the same key are made by the same code, and their
+        texts have the same readers."""
         if "at" in form.fields:
             steps = form.fields["at"][0].split("/")
             step = "/".join(steps[2:4])
@@ -125,25 +137,28 @@ class Writer:
             steps = form.action.split("/")
             where = (*steps[:3], str(self.station.is_confidential(steps[-1])))
         moves = form.fields.get("move", []) + [one[1] for one in form.buttons if one[0] == "move"]
-        # The fields of a form of several depend on its answers.
+        # The key omits the field names of a form of several fields, because they depend on its
+        # answers.
         fields = ["several"] if has_several(form) else sorted(
             name_field(form, one) for one in form.controls if takes_text(one))
         return (ID.sub("*", " ".join(where)), *moves, *fields)
 
     def type(self, page, form, control, attempt):
-        """What a field takes is not always said, so each attempt tries something else."""
+        """Returns a value to type. A field does not always say what it accepts, so each attempt
+        tries something else."""
         markers, field = self.station.markers, name_field(form, control)
         if control.get("type") == "file" and "image" in control.get("accept", ""):
             return make_png()
         if field == "f.born":
             return "1950-01-01"
-        # The register has plain fields for a stored room or number that is not all digits.
         if field == "f.order.number":
-            return ""  # An office's number for its order is not personal.
+            # The reference number that an office gives its work order is not personal, so it needs
+            # no marker.
+            return ""
         if field == "f.room":
             return "101"
         if field.startswith("f.building") and "/ledger/contact/" in page.path:
-            return "2"  # It takes only a listed building.
+            return "2"  # This field accepts only a listed building.
         if control.get("data-moment") in MOMENTS:
             needed = MOMENTS[control["data-moment"]] if "aria-required" in control else ""
             return control.get("value") or needed
@@ -159,7 +174,8 @@ class Writer:
         return text
 
     def refresh(self, page, form):
-        """Makes the choices of a form of several fields, since they may bring further fields."""
+        """Submits the choices of a form with several fields until it is stable, since they may
+        bring further fields. Returns the new page and form."""
         for _ in range(4):
             if not any("data-refreshes" in one for one in form.controls):
                 break
@@ -179,7 +195,8 @@ class Writer:
         return self.reader.press(page, form, **{**choose(form), **typed, **chosen})
 
     def find_field(self, page, links, tries):
-        """A page with a text field that this entry has not had yet, such as an optional one."""
+        """Looks among `links` for a page with a text field that the current multi-page form has not
+        had filled in yet, such as an optional one."""
         for link, anchor in links:
             probe = "probe", self.walk.shape(link, anchor)
             if tries[probe] or "tab=" not in link and link.count("/") < page.path.count("/"):
@@ -194,7 +211,8 @@ class Writer:
         return None
 
     def step(self, page, within, tries):
-        """One step of an entry: a text, else an optional text, else a button, else a choice."""
+        """Takes one step of a multi-page entry. In order of preference, it fills in a text, fills
+        in an optional text, presses a button, or makes a choice."""
         forms = list_forms(page)
         forms = [form for form in forms if part_of(form) != "-filter"]
         for form in filter(has_text, forms):
@@ -209,7 +227,8 @@ class Writer:
         other = self.find_field(page, links, tries)
         if other:
             return other
-        # The main button is disabled while an answer is missing.
+        # A disabled main button means that an answer is still missing, so no other button is
+        # pressed in its place.
         main = [form for form in forms if MAIN_BUTTON.search(form.controls[-1].get("class", ""))]
         if main or forms and not WAITING_BUTTON.search(page.body.decode()):
             tries["buttons"] += 1
@@ -231,7 +250,8 @@ class Writer:
             self.note(page)
             log.catch_up()
             is_stored = any(marker.op for marker in list(self.station.markers.values())[first:])
-            # A button that was not the form's last, such as one that adds a helper, keeps its tab.
+            # The form is finished if a button was pressed and the address no longer has "tab=".
+            # After a button that does not finish it, such as one that adds a helper, "tab=" stays.
             has_left = tries["buttons"] > 0 and "tab=" not in page.path
             if is_stored or has_left or not page.path.startswith(IN_STEPS):
                 return
@@ -246,7 +266,8 @@ class Writer:
                 self.buttons.setdefault(self.key(form), page.path)
 
     def visit(self, path):
-        """Sends the new forms of this page. Each may change the page, which is then read again."""
+        """Submits each form of this page that is unlike all forms submitted before. Each may change
+        the page, which is then read again."""
         for _ in range(STEPS_MAX):
             page = self.reader.get(path)
             self.note(page)
@@ -272,7 +293,8 @@ class Writer:
         self.finish(page, next(filter(has_text, list_forms(page))))
 
     def work_on(self, ticket):
-        """Takes a request, and makes each move that no request like it has had."""
+        """Takes the request, and submits the form of each action that has not yet been tried on a
+        request of the same confidentiality."""
         path = "/counter/matter/" + ticket
         for _ in range(STEPS_MAX):
             page = self.visit(path)
@@ -291,7 +313,9 @@ class Writer:
         for move in ("transfer", "job_show", "job_decline", "transfer", "job_finish"):
             page = self.reader.get("/counter/matter/%s/%s" % (ticket, move))
             self.send(page, next(filter(has_text, list_forms(page))), to=TO_OFFICE)
-            if move == "job_show":  # This form also corrects the words for the office.
+            # At this stage, the form for correcting the request's answers also has a field for the
+            # text that the office sees.
+            if move == "job_show":
                 self.fill("/counter/ledger/contact/%s/answers" % ticket)
 
     def make_moves(self, page, move):
@@ -299,7 +323,8 @@ class Writer:
                 if form.fields.get("move") == [move]]
 
     def settle(self, ticket, move):
-        """Closes a request, with markers again. False: its page does not offer that move."""
+        """Closes the request by the action `move`, with new markers as its texts. Returns False if
+        its page does not offer that action."""
         path = "/counter/matter/" + ticket
         page = self.reader.get(path + "/" + move)
         if not list_forms(page):
@@ -309,7 +334,7 @@ class Writer:
         return bool(forms and self.send(page, forms[0]))
 
     def end_records(self):
-        """Ends each record of a ledger whose page has offered that."""
+        """Ends, closes or removes each record for which the reader has seen such a link."""
         for path in list(self.reader.endings):
             page = self.reader.get(path)
             if page.path.startswith(path.partition("?")[0]):

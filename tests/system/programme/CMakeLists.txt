@@ -1,4 +1,5 @@
-# The offices' programmes on the demo content, one script each; kiosk-config/README.md lists them.
+# One test script for each of the community offices' programmes, played on the demo content.
+# kiosk-config/README.md lists the programmes.
 file(GLOB scripts CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.script)
 set(play ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/play.py)
 set(renamed --renamed=${CMAKE_CURRENT_BINARY_DIR}/renamed)
@@ -11,7 +12,8 @@ foreach(script ${scripts})
   set_tests_properties(programme.${name} PROPERTIES FIXTURES_REQUIRED programme_content)
   yizhan_long_tests(programme.${name})
 endforeach()
-# Those that go through ledgers, whose ways the walks do not know.
+# Selects the scripts that open the kiosk's staff pages (staff.ledgers). The layout checker `walk`
+# is run on these, because it does not reach those pages by itself.
 foreach(script ${scripts})
   file(STRINGS ${script} ledgers REGEX "staff.ledgers")
   if(ledgers)

@@ -1,9 +1,10 @@
-# Applies ops to a hub in the order of their times; also for the demo's sample history.
+# This library applies ops to a hub in the order of their times. The demo's sample history uses it
+# too.
 add_library(life_engine STATIC sender.c timeline.c)
 target_include_directories(life_engine PUBLIC ${PROJECT_SOURCE_DIR}/tests)
 target_link_libraries(life_engine PRIVATE flags PUBLIC service)
 
-# Months of a station's life; also for the benchmarks.
+# This library simulates months of a station's life. The benchmarks use it too.
 add_library(life STATIC life.c story.c story_jobs.c story_matters.c story_people.c story_supplements.c story_visitors.c tour.c)
 target_include_directories(life PUBLIC ${PROJECT_SOURCE_DIR}/tests)
 target_link_libraries(life PRIVATE flags service PUBLIC store_fixture life_engine)

@@ -1,4 +1,5 @@
-"""The second count of the jobs of outside parties, by the notes under their table."""
+"""An independent recount of the figures for outside parties' jobs, following the notes under their
+table."""
 
 import fractions
 import math
@@ -12,7 +13,7 @@ OTHERS = "其他单位"
 
 class JobBooks(Books):
     def __init__(self, *arguments):
-        self.jobs, self.latest = [], {}  # the latest job of each ticket
+        self.jobs, self.latest = [], {}  # Maps each ticket to its latest job.
         super().__init__(*arguments)
 
     def _job_in(self, body, *states):
@@ -57,13 +58,15 @@ class JobBooks(Books):
         self.requests[body["ticket"]]["passed_on"] = None
 
     def _done(self, op, body):
-        """Confirmed work counts from the time at which the party finished it."""
+        """Applies the op in which staff close a request. If an outside party had finished the job,
+        the request counts as done from that earlier time."""
         if self._job_in(body, "accepted"):
             self._job_finish(op, body)
         job = self._job_in(body, "finished")
         self._end_job(op, body, "confirmed" if job else "ended")
         super()._done(dict(op, at=job["finished"]) if job else op, body)
-        if body["ticket"] in self.offers:  # An offer is listed only from the confirmation on.
+        # An offer of help is listed only from the day on which staff confirm it.
+        if body["ticket"] in self.offers:
             self.offers[body["ticket"]]["checked"] = day_of(op["at"])
 
     def _refuse(self, op, body):
@@ -93,7 +96,8 @@ class JobBooks(Books):
     _redo = _reopen
 
     def _judge_time(self, job):
-        """True: on time. False: it was not. None: it does not count for the rate."""
+        """Returns True if the job was on time, False if it was late, and None if it does not count
+        for the rate."""
         is_arrival = self._promises_arrival(job["request"]) and not job["was_put_off"]
         if job["passed"] > job["due"] or (is_arrival and job["was_visited"]):
             return None
@@ -114,11 +118,13 @@ class JobBooks(Books):
                 tenths(fractions.Fraction(sum(ratings), len(ratings))) if ratings else None]
 
     def ending(self, measure, first, last):
-        """The content's figure `settled` has manual entries too."""
+        """Counts the requests with the outcome `measure` between these days. It bypasses the
+        content's own figure `settled`, which includes manual entries too."""
         return self._sum({"id": measure, "counts": measure}, first, last, None).n
 
     def parties(self, first, last):
-        """Each party's name, with the numbers of its row."""
+        """Returns, by name, each outside party's row of the jobs table, for the jobs passed to it
+        between these days."""
         jobs = [job for job in self.jobs if first <= day_of(job["passed"]) <= last]
         return {name: self._row([job for job in jobs if job["name"] == name])
                 for name in {job["name"] for job in jobs}}

@@ -16,8 +16,9 @@ struct sender {
 
 enum status sender_enrol(struct sender *sender, struct store *hub, const char *station,
                          const unsigned char key[HASH_SIZE], instant now) MUST_CHECK;
-/* The caller sets the op's kind, body and revision. Any receipt that the op needs counts as
- * genuine. envelope may be NULL. */
+/* Applies the op at the hub as if this kiosk had sent it. The caller sets the op's kind, body and
+ * revision. If the op needs a scanned receipt as proof, that counts as genuine. `envelope`, its
+ * encrypted personal data, may be NULL. */
 enum status sender_send(struct sender *sender, struct store *hub, const struct env *env,
                         struct op *op, const struct envelope *envelope,
                         struct verdict *out) MUST_CHECK;

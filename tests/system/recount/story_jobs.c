@@ -1,9 +1,11 @@
-/* A request that is passed on to an outside party. story->ref is its current job. */
+/* Simulates a request that is passed on to an outside repairer or office. story->ref is the id of
+ * its current job. */
 #include "base/str.h"
 #include "features/matching/content.h"
 #include "system/recount/story.h"
 
-constexpr int PARTNERS_USED = 3; /* few, so that each has several jobs in a month */
+/* Only a few partners are used, so that each has several jobs in a month. */
+constexpr int PARTNERS_USED = 3;
 
 static story_step answer, mend, confirm;
 
@@ -20,7 +22,8 @@ static bool take_step(struct life *life, struct story *story, enum op_kind kind)
         .is_done;
 }
 
-/* It replaces the job in story->ref, unless that is "". */
+/* Passes the request to a partner. The new job replaces the one in story->ref, unless that is
+ * "". */
 static instant pass_on(struct life *life, struct story *story)
 {
     size_t n = catalogue_len(life->catalogue, CONTENT_PARTNER);
@@ -57,7 +60,9 @@ static instant take_back(struct life *life, struct story *story)
 
 static instant answer(struct life *life, struct story *story)
 {
-    int what = story_roll(life, 10); /* 1 is silence, and 2 finishes without having accepted */
+    /* Chooses the partner's reaction at random. With 0 it declines, with 1 it stays silent, with 2
+     * it finishes without having accepted, and otherwise it accepts. */
+    int what = story_roll(life, 10);
     if (what == 0) {
         take_step(life, story, OP_JOB_DECLINE);
     } else if (what > 2) {

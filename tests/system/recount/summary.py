@@ -1,4 +1,5 @@
-"""Counts the services of all stations a second time, from the diary that yizhan-life leaves."""
+"""Independently recounts the services given at all stations, from the event log (diary.jsonl) that
+the simulation yizhan-life writes."""
 
 import contextlib
 import sqlite3
@@ -9,7 +10,9 @@ MEASURES = {"骑手签到": "check-ins", "参加人次": "attendance", "受理�
 
 
 def count_station(books, days):
-    """Manual entries count, except for supplies, of which each hand-out is one service."""
+    """Returns one station's counts of services between these days, and their total. Amounts that
+    staff entered by hand are included, except for supplies, of which each hand-out is one
+    service."""
     def count(measure):
         figures = [one for one in books.own("figure")
                    if one["counts"] == measure and not {"of", "share_of"} & set(one)]
@@ -20,7 +23,8 @@ def count_station(books, days):
 
 
 def count_columns(folder, stations, now, days):
-    """Returns the numbers by their names: first of the total, and then of each station."""
+    """Returns a list of dicts from a service's name to its count: first the total of all stations,
+    and then one for each station."""
     with contextlib.closing(sqlite3.connect(f"file:{folder}/hub.db?mode=ro", uri=True)) as db:
         states = dict(db.execute("SELECT ticket, state FROM report_booking"))
     diary = (folder / "diary.jsonl").read_text("utf-8").splitlines()

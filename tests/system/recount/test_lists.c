@@ -1,4 +1,5 @@
-/* Every figure equals the rows behind it, and the list that staff keep of the same things. */
+/* Tests that every statistic equals the number of detail rows behind it, and the length of the
+ * staff's list of the same things. */
 #include "base/str.h"
 #include "core/i18n/msg/neighbours.h"
 #include "core/pages/ledger.h"
@@ -48,7 +49,7 @@ static int64_t count_listed(struct stage *s, const char *path)
     return n;
 }
 
-/* Returns this month's figure, after comparing it with its own rows. */
+/* Returns this month's figure, after checking it against the detail rows that it lists. */
 static int64_t count_figure(struct stage *s, enum measure measure, struct region region)
 {
     struct figure *figure = arena_alloc(&s->arena, sizeof *figure);
@@ -89,7 +90,8 @@ static void compare(struct stage *s)
         CHECK_INT(count_listed(s, arena_printf(&s->arena, "roster/team/%s", grids.all[i]->id)),
                   count_figure(s, MEASURE_POSTS, IN_GRID(grids.all[i]->id)));
     }
-    /* The figure's definition says that it leaves out the neighbours' claims. */
+    /* By its definition, the count of open requests leaves out neighbours' offers (claims) to
+     * fulfil a wish. */
     int64_t claims =
         db_int(store_db(hub->store), 0,
                "SELECT count(*) FROM request r JOIN kiosk k ON k.id = r.kiosk"

@@ -7,10 +7,10 @@
 
 #include "base/instant.h"
 
-/* Starts zeroed but for item_size. */
+/* A timeline starts zeroed, except for item_size. */
 struct timeline {
     size_t item_size;
-    unsigned char *items; /* a heap, the earliest first */
+    unsigned char *items; /* A binary heap of the items, with the earliest at its root. */
     size_t n, room;
 };
 

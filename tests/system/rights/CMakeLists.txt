@@ -1,4 +1,4 @@
-# Plays ops.txt on a hub with the example content.
+# This library applies the example ops in ops.txt to a hub with the example content.
 add_library(rights_story STATIC story.c)
 target_include_directories(rights_story PUBLIC ${PROJECT_SOURCE_DIR}/tests)
 target_link_libraries(rights_story PRIVATE flags PUBLIC store_fixture)

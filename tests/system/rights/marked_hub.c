@@ -16,7 +16,9 @@ static bool is_ascii(const char *text)
     return *text == '\0';
 }
 
-/* Ids, dates and keywords are ASCII. Every other string is a text that somebody wrote. */
+/* Puts the test markup in front of each text in `value` that somebody wrote: each string that is
+ * not ASCII or is under the key "en" or "zh". Ids, dates and keywords are ASCII, and stay
+ * unchanged. */
 static void mark_texts(struct arena *arena, const char *key, json_t *value)
 {
     const char *text = json_string_value(value);

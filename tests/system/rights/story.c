@@ -175,7 +175,7 @@ static void expand(struct story *story, const char *fields, struct buf *out)
     }
 }
 
-/* As service/sync/server_ops.c does with an op that has arrived. */
+/* Applies an op as service/sync/server_ops.c does when one arrives from a kiosk. */
 static enum status apply_from_kiosk(struct story *story, struct op *op,
                                     const struct envelope *envelope, struct verdict *out)
 {

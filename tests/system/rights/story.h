@@ -34,35 +34,40 @@ struct story {
     int64_t seq;
     unsigned char chain[HASH_SIZE];
     struct op_id last_op;
-    json_t *names; /* the ids of the ops that rows have named */
+    json_t *names; /* Maps each name that a row of ops.txt has given to its op to that op's id. */
 };
 
 struct story_row {
     int line;
     enum op_kind kind;
     const char *who;
-    const char *fields, *sealed; /* as in the file; sealed may be NULL */
+    /* The op's JSON members and its personal data, as written in ops.txt. `sealed` may be NULL. */
+    const char *fields, *sealed;
 };
 
-/* Makes the database. The manager h gets keys of this cost, and all others the cheapest. */
+/* Makes the hub's database and its staff. The keys of the manager "h" are derived with the hashing
+ * cost `cost`, and all others with the cheapest. */
 void story_begin(struct story *story, const char *db_path, const struct contact_cost *cost);
 void story_end(struct story *story);
 struct story_actor *story_actor(struct story *story, char letter);
 void story_ticket(char letter, char out[TICKET_SIZE]);
 
-/* Plays the file. `before` is called for each row before it is kept, and may be NULL. */
+/* Plays ops.txt. `before` is called for each row before its op is applied for good, and may be
+ * NULL. */
 void story_play(struct story *story, void (*before)(struct story *, const struct story_row *));
-/* A visitor's op names the manager in "by" if it is of a kind for staff, but is not signed. */
+/* Submits the row's op as this actor. If a visitor submits a kind of op that is meant for staff, it
+ * names the manager in "by" but is not signed. */
 struct verdict story_submit(struct story *story, const struct story_row *row, char actor,
                             enum story_way way);
-/* The first actor of the row makes its op. */
+/* Submits the row's op as the first actor that the row lists. */
 struct verdict story_submit_as_first(struct story *story, const struct story_row *row);
 
-/* Everything between these two calls is undone. They nest. */
+/* story_undo rolls back everything done since the matching story_mark. Such pairs may nest. */
 void story_mark(struct story *story);
 void story_undo(struct story *story);
 
-/* Asks a question of service/staff_api/desk.h, and takes it over. The answer is the caller's. */
+/* Sends a JSON query of the kiosk's staff API (service/staff_api/desk.h) as this actor, and takes
+ * ownership of `question`. The caller owns the returned response. */
 json_t *story_ask(struct story *story, char actor, json_t *question);
 
 #endif

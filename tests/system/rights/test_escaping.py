@@ -20,15 +20,17 @@ import ending
 from stage import BIN, PATIENCE_S, ROOT, StageTest, wait_until
 
 HERE = pathlib.Path(__file__).resolve().parent
-# An unescaped bracket, an unescaped quote, or a mark that was escaped twice.
+# Matches wrongly escaped test markup: an unescaped bracket, an unescaped quote, or markup that was
+# escaped twice.
 BROKEN = re.compile(r'<z:|"&lt;z:|&amp;lt;z:')
 # Links to the same page in another language, to files and to the pictures of a preview.
 NOT_FOLLOWED = re.compile(r"lang=|export=xlsx|\.(css|js|svg|png|pdf|xlsx|csv)\b|^/counter/preview/")
 ALIKE_MAX = 2
 PAGES_MAX = 1500
-# The marks of staff names, content, search words and imported cells, which ops.txt does not have.
+# Each test text carries markup <z:X>, whose letter says where it comes from. These are the letters
+# for staff names, content, search words and imported cells, which ops.txt does not have.
 OTHER_MARKS = set("scfI")
-# Ids that a kiosk sent. No page shows them.
+# The letter of the test markup in ids that a kiosk sent. No page shows them.
 UNSHOWN_MARKS = set("i")
 TABLE = ('姓名,小区,楼栋,单元,房号,电话,"""<z:I>"\n'
          '"""<z:I>","""<z:I>",3,1,101,"""<z:I>","""<z:I>"\n'
@@ -36,7 +38,8 @@ TABLE = ('姓名,小区,楼栋,单元,房号,电话,"""<z:I>"\n'
 
 
 def shape(path):
-    """Pages of one shape are made by the same code. Each request and booking has its own."""
+    """Returns the shape of a path. Pages of one shape are made by the same code, but each request
+    and booking counts as a shape of its own."""
     steps = path.partition("?")[0].split("/")
     if steps[2:3] in (["matter"], ["slip"]) or "view=" in path:
         return path
@@ -73,7 +76,7 @@ class EscapingTest(StageTest):
         return self.check(path, *self.client.ask(path, fields))
 
     def press_look_buttons(self, page):
-        """Some phone numbers are shown only after a button that puts the reading on record."""
+        """Some phone numbers are shown only after pressing a button that logs the access."""
         for form in page.split("<form ")[1:]:
             hidden = re.findall(r'type="hidden" name="(\w+)" value="([^"]*)"',
                                 form.partition("</form>")[0])

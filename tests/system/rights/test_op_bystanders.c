@@ -1,5 +1,5 @@
-/* Every kind of op in ops.txt, and the timers and rows of the feed that they leave, must keep to
- * their own records among look-alikes (support/bystanders.h). */
+/* Tests that every kind of op in ops.txt, and the timers and feed rows that it leaves, change only
+ * their own records, and none of the look-alike rows added around them (support/bystanders.h). */
 #include <string.h>
 
 #include "base/str.h"
@@ -15,7 +15,8 @@ static int ops, unknown_ids, timers, merges;
 
 static void try_unknown_ids(struct story *story, const struct story_row *row)
 {
-    /* These two only make a note under the id, and do not look the record up. */
+    /* These two kinds are skipped: they accept an unknown id, because they only store a note under
+     * it and do not look the record up. */
     if (row->kind == OP_REACH || row->kind == OP_EDIT_DISMISS) {
         return;
     }
@@ -52,7 +53,8 @@ static void try_op(struct story *story, const struct story_row *row)
     try_unknown_ids(story, row);
 }
 
-/* A timer without a key works for all records. */
+/* Runs one timer of this kind. Timers without a key are skipped, because they rightly work on all
+ * records. */
 static void try_timer(struct story *story, const struct due_kind *kind)
 {
     struct store *store = story->data.store;
@@ -77,7 +79,8 @@ static void try_timer(struct story *story, const struct due_kind *kind)
     timers++;
 }
 
-/* A kiosk has the hub's tables, so its merge can run here. An encrypted row is only deleted. */
+/* Merges one row of this table from the feed, as a kiosk would, but into the hub's database, which
+ * has the same tables. For an encrypted row, only its deletion is tried. */
 static void try_merge(struct story *story, const struct replica_row *row)
 {
     struct store *store = story->data.store;
@@ -114,7 +117,7 @@ int main(void)
     story_play(&story, try_op);
     bystanders_close(others);
 
-    CHECK_INT(store_commit(store), OK); /* This writes the feed. */
+    CHECK_INT(store_commit(store), OK); /* Committing writes the feed. */
     CHECK_INT(store_begin(store), OK);
     others = bystanders_open(store);
     for (const struct mechanism *const *one = store->mechanisms; *one != nullptr; one++) {

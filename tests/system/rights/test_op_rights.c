@@ -1,5 +1,5 @@
-/* Every kind of op against every role and station, from a kiosk and from the staff web page. What
- * is expected stands in ops.txt, and not in the code that is tested. */
+/* Tries every kind of op with every role and station, from a kiosk and from the staff web page. The
+ * expected results are in ops.txt, independent of the code under test. */
 #include <string.h>
 
 #include "core/store/mechanism.h"
@@ -31,7 +31,8 @@ static void check_cell(struct story *story, const struct story_row *row, char ac
 
 static void check_row(struct story *story, const struct story_row *row)
 {
-    /* At a kiosk, a signature adds nothing to an op that only visitors make. */
+    /* An op that only visitors make is not tried with each staff member at the kiosk, because a
+     * staff signature makes no difference to it there. */
     bool is_for_visitors = op_is_of_kiosks(story->data.store, row->kind) &&
                            !op_is_of_staff(story->data.store, row->kind);
     has_row[row->kind] = true;

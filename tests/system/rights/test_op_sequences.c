@@ -1,5 +1,5 @@
-/* A search through all sequences of ops that one person can make about a request, as staff and as
- * a visitor who knows its number. No sequence may let them read what they could not read at first,
+/* Searches all sequences of ops that one person can make about a request, as staff and as a visitor
+ * who knows its ticket number. No sequence may let them read what they could not read at first,
  * except by taking a request that is waiting for somebody of their role. */
 #include <string.h>
 
@@ -15,16 +15,17 @@
     "'word':'a b'"
 
 struct step {
-    char actor; /* 0: the end */
+    char actor; /* The actor's letter, or 0 to end the list of steps. */
     enum op_kind kind;
     const char *to;
 };
 
-/* The request is in the grid of o. */
+/* A starting situation for the search. Its request is in the area (grid) for which the staff member
+ * "o" is responsible. */
 static const struct situation {
     const char *name, *request;
     struct step steps[4];
-    const char *readers; /* who may come to read it */
+    const char *readers; /* The actors who are allowed to end up reading the request. */
 } situations[] = {
     {"confidential, waiting", "legal", {{0}}, "opha"},
     {"confidential, passed to p", "legal", {{'h', OP_TRANSFER, "p"}}, "pha"},
@@ -57,7 +58,8 @@ static struct verdict take_step(struct story *story, struct step step)
                         STORY_AT_KIOSK);
 }
 
-/* Whether FIELDS make a whole body for it. A new kind of op about a ticket joins in by itself. */
+/* Returns whether the search tries this kind of op: one about an existing ticket, whose body the
+ * members in FIELDS can complete. A new such kind is thus included automatically. */
 static bool is_candidate(struct store *store, enum op_kind kind)
 {
     struct op_body body;
@@ -69,7 +71,7 @@ static bool is_candidate(struct store *store, enum op_kind kind)
     return str_starts(op_row_of(store, kind)->members, "ticket") && !op_makes_ticket(kind);
 }
 
-/* True for a state that the search has not been in. */
+/* Records the request's current state, and returns true if the search has not been in it before. */
 static bool note_state(struct search *search)
 {
     struct query *query = db_query(store_db(search->story->data.store),

@@ -1,5 +1,5 @@
-/* Follows the links of the staff pages as a kiosk gets them. A personal text must not stand where
- * the kiosk would speak it, and a page that shows one must be on record. */
+/* Follows the links of the staff pages as a kiosk gets them. A personal text must not appear where
+ * the kiosk would read it aloud, and showing a page with one must be recorded in the access log. */
 #include <ctype.h>
 #include <string.h>
 
@@ -12,17 +12,18 @@
 #include "support/check.h"
 #include "system/rights/story.h"
 
-/* Of the pages whose paths begin alike and are equally long, this many are looked at. */
+/* At most this many pages are checked among those whose paths begin alike and are equally long. */
 constexpr int ALIKE_MAX = 3;
 
 struct crawl {
     struct story *story;
-    json_t *paths;  /* to be looked at */
-    json_t *counts; /* of each path and each shape of path */
-    char marks[32]; /* the personal ones that were shown */
+    json_t *paths;  /* The paths that are still to be checked. */
+    json_t *counts; /* How often each path and each shape of path has been seen. */
+    char marks[32]; /* The letters of the personal test texts that were shown. */
 };
 
-/* The capital letter of the first personal mark in the text, or 0. */
+/* Returns the letter of the first test markup <z:X> in the text that has a capital X, which denotes
+ * personal data. Returns 0 if there is none. */
 static char find_mark(const char *text)
 {
     for (const char *at = text; at != nullptr && (at = strstr(at, "<z:")) != nullptr; at++) {
@@ -66,7 +67,8 @@ static void check_silent(const char *path, const char *text)
     }
 }
 
-/* Returns whether the part shows something personal. */
+/* Checks that this part of a staff page has no personal text where the kiosk would read it aloud.
+ * Returns whether it shows any personal text. */
 static bool check_part(struct crawl *crawl, const char *path, const struct outline_part *part)
 {
     const struct ledger_deed *deed = part->deed;
@@ -108,7 +110,8 @@ static void check_page(struct crawl *crawl, const char *path)
         shows = check_part(crawl, path, &page.outline.parts[i]) || shows;
     }
     add_path(crawl, page.input.kind != LEDGER_NO_INPUT ? page.input.then : nullptr);
-    /* The record leaves out a form's step, which holds the choices. */
+    /* The access log stores the path only up to STEP_FORM, because the rest holds what the user has
+     * chosen in a form. */
     const char *step = strstr(page.path, STEP_FORM);
     const char *recorded =
         step != nullptr ? arena_strndup(&arena, page.path, (size_t)(step - page.path)) : page.path;
@@ -120,7 +123,8 @@ static void check_page(struct crawl *crawl, const char *path)
     }
 }
 
-/* The record of a search says who was found, and a second look within minutes adds none. */
+/* Checks that the access log's entry for a search says who was found, and that repeating the search
+ * within minutes adds no entry. */
 static void check_search(struct crawl *crawl)
 {
     check_page(crawl, "people/search/found");

@@ -1,4 +1,5 @@
-/* Who may correct a request, reply to it and note its rating at a kiosk. */
+/* Tests which staff may, at a kiosk, correct a request, reply to it and enter the resident's rating
+ * of it. */
 #include "base/str.h"
 #include "core/crypto/ticket.h"
 #include "support/check.h"
@@ -73,7 +74,8 @@ int main(void)
     hire(&world, "zhao", MEMBER_OFFICER, "demo", &officer);
     hire(&world, "wang", MEMBER_HEAD, "demo", &head);
     check_member(&world, &greeter, &head, false, ticket);
-    check_member(&world, &officer, &head, false, ticket); /* It is neither hers nor in her grid. */
+    /* The request is neither assigned to this community worker nor in her area. */
+    check_member(&world, &officer, &head, false, ticket);
     check_member(&world, &officer, &head, true, ticket);
     check_member(&world, &head, &head, true, ticket);
     check_the_resident_replaces_a_noted_rating(&world, ticket);

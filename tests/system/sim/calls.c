@@ -10,11 +10,13 @@
 
 enum {
     WITHIN_S = 3 * MINUTE_S,
-    EDGE_S = 75, /* A call this much earlier still keeps the phone busy. */
+    /* A call made up to this many seconds before an alarm can still delay that alarm's call. */
+    EDGE_S = 75,
     TEXTS_A_DAY = 50,
 };
 
-/* `kept` of a window's calls belong to new alarms. */
+/* At most `most` calls are allowed in `window_s`, and `kept` of them are reserved for new
+ * alarms. */
 static const struct limit {
     int window_s, most, kept;
 } limits[] = {{MINUTE_S, 1, 0}, {HOUR_S, 5, 2}, {DAY_S, 20, 6}};
@@ -71,7 +73,8 @@ static bool rings_manager(const struct call *call, instant from, instant until)
            str_equal(call->phone, CALLS_MANAGER_PHONE);
 }
 
-/* A repeat has no claim to the reserve, so it does not excuse anything. */
+/* Returns whether this is the first call for its alarm. A repeated call may not use the reserved
+ * calls, so it cannot excuse another alarm's missing call. */
 static bool is_first_call(const struct calls *calls, size_t at)
 {
     const struct call *call = &calls->list[at];
@@ -85,7 +88,8 @@ static bool is_first_call(const struct calls *calls, size_t at)
     return call->alarm[0] != '\0';
 }
 
-/* Whether the span has `most` calls, of which `by_alarms` are other alarms' first ones. */
+/* Returns whether the manager's phone got at least `most` calls between `from` and `until`, of
+ * which at least `by_alarms` were the first calls of alarms other than `alarm`. */
 static bool is_used_up(const struct calls *calls, const char *alarm, instant from, instant until,
                        int most, int by_alarms)
 {
@@ -100,7 +104,8 @@ static bool is_used_up(const struct calls *calls, const char *alarm, instant fro
     return all >= most && first >= by_alarms;
 }
 
-/* Whether alarms had their reserve of a limit for which the provider refused this call. */
+/* Returns whether alarms had used up their reserved calls under a limit for which the provider
+ * refused this call. */
 static bool was_reserve_used(const struct calls *calls, const struct call *refused)
 {
     for (const struct limit *limit = limits + 1; limit < limits + LIMITS; limit++) {
@@ -122,7 +127,8 @@ static bool was_reserve_used(const struct calls *calls, const struct call *refus
 static bool is_excused(const struct calls *calls, const char *alarm, instant began_at)
 {
     instant until = began_at + WITHIN_S;
-    /* No fault makes the hub spend the reserve, so none excuses a refusal. */
+    /* A refusal by the provider is never excused by a fault, because no fault makes the hub spend
+     * the reserved calls. */
     for (const struct call *call = calls->list; call != nullptr && call < calls->list + calls->len;
          call++) {
         if (call->is_limited && rings_manager(call, 0, until) && str_equal(call->alarm, alarm)) {
@@ -139,7 +145,8 @@ static bool is_excused(const struct calls *calls, const char *alarm, instant beg
             return true;
         }
     }
-    /* Three minutes have three turns. A call that was under way already may take the first. */
+    /* The limit of one call a minute allows three calls in three minutes. They count as used up if
+     * two went to other alarms, because a call that was already under way may take the first. */
     bool is_full = is_used_up(calls, alarm, began_at - EDGE_S, until, 3, 2);
     for (size_t i = 1; i < LIMITS; i++) {
         is_full = is_full || is_used_up(calls, alarm, began_at - limits[i].window_s - EDGE_S, until,
@@ -159,11 +166,15 @@ static bool got_through(const struct calls *calls, const char *alarm, instant un
     return false;
 }
 
-/* The three minutes begin when the hub posts the alarm, which it does as soon as it hears of it. */
+/* Checks that each alarm got a call through within three minutes, unless it has an excuse
+ * (calls.h). The three minutes begin when the hub queues the alarm's first message, which it does
+ * as soon as it hears of the alarm. */
 void calls_check(struct world *world, const struct calls *calls, instant now)
 {
     if (world->hub.was_restored) {
-        return; /* The copy has lost calls that the provider counts, and the ends of alarms. */
+        /* Nothing is checked after a restore, because the backup lacks calls that the provider
+         * still counts, and the ends of alarms. */
+        return;
     }
     struct query *query =
         db_query(store_db(world->hub.ctl),

@@ -1,5 +1,6 @@
-/* The provider's limits for one phone, and the check that they leave a call for a new alarm. The
- * numbers are Aliyun's, and nothing here uses the hub's own rules. */
+/* Models the provider's limits on calls and SMS to one phone number, and checks that the hub always
+ * leaves room for a call about a new alarm. The limits are Aliyun's, and nothing here uses the
+ * hub's own rules. */
 #ifndef SYSTEM_SIM_CALLS_H
 #define SYSTEM_SIM_CALLS_H
 
@@ -9,37 +10,39 @@
 
 #include "world.h"
 
-#define CALLS_MANAGER_PHONE "13900000001" /* the only number that an alarm can ring */
+/* The only phone number that the simulated hub calls about an alarm. */
+#define CALLS_MANAGER_PHONE "13900000001"
 
-/* A call or text that the hub has claimed. */
+/* A phone call or SMS that the hub has taken from its outbox to send. */
 struct call {
     instant at;
     enum messaging_way way;
     char phone[PHONE_SIZE];
-    char alarm[ALARM_ID_SIZE]; /* "" unless it calls somebody to an alarm */
+    char alarm[ALARM_ID_SIZE]; /* The id of the alarm that the call is about, or "". */
     bool is_delivered;
-    bool is_limited; /* The provider refused it for a limit. */
-    bool is_faulty;  /* The history injected a fault into it. */
-    /* The hub has stored that it was accepted, or that it was not. With neither, the hub may or may
-     * not count it. */
+    bool is_limited; /* Whether the provider refused the call because of a limit. */
+    bool is_faulty;  /* Whether the simulation injected a fault into the call. */
+    /* Whether the hub has stored that the provider accepted the call, or that it did not. If
+     * neither is set, the hub may or may not count the call towards the limits. */
     bool is_known_sent, is_known_unsent;
 };
 
 struct calls {
     struct call *list;
     size_t len;
-    instant *upsets; /* when a fault stopped the hub or the provider's whole account */
+    /* The times at which a fault stopped the hub or the provider's whole account. */
+    instant *upsets;
     size_t upsets_len;
 };
 
 void calls_fini(struct calls *calls);
-/* Returns its position in the list. */
+/* Adds the call, and returns its position in the list. */
 size_t calls_add(struct calls *calls, const struct call *call);
 void calls_note_upset(struct calls *calls, instant at);
-/* Whether the provider refuses it, because its phone has reached a limit. */
+/* Returns whether the provider would refuse the call because its phone has reached a limit. */
 bool calls_is_over_limit(const struct calls *calls, const struct call *call);
-/* Each alarm got a call through in its first three minutes, unless it ended sooner, a fault got in
- * the way, or other alarms had used the calls that are kept for alarms. */
+/* Checks that each alarm got a call through in its first three minutes, unless it ended sooner, a
+ * fault got in the way, or other alarms had used the calls that are reserved for alarms. */
 void calls_check(struct world *world, const struct calls *calls, instant now);
 
 #endif

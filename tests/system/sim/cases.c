@@ -14,8 +14,9 @@
 #include "checker.h"
 #include "trace.h"
 
-/* These seeds are about care and have channels. A recorded seed and the planted bugs keep their
- * histories. */
+/* Returns whether this simulation run includes the care cases. The chosen seeds are about care and
+ * have message channels. A seed kept as a regression test and the runs with deliberately planted
+ * bugs are left out, so that their course does not change. */
 bool cases_are_played(const struct world *world)
 {
     const struct world_options *options = &world->options;
@@ -61,7 +62,8 @@ static void enter_yesterday(struct world *world, const char *person, const char 
                      (int)day_of_instant(WORLD_START_S) - 1));
 }
 
-/* She works only at the hub, so the keys of a colleague will do. */
+/* Creates the account of a building's representative (warden). She works only at the hub, so a copy
+ * of a colleague's keys is enough. */
 static void hire_warden(struct world *world)
 {
     struct member warden = world->staff[2].member;

@@ -70,7 +70,8 @@ static void expect_same(struct world *world, const char *who, const char *what, 
     }
 }
 
-/* A restored hub has forgotten the edits since its backup. */
+/* Checks that past sessions have not changed since the previous call. The check is skipped after a
+ * restore, which forgets the edits since the backup. */
 void timetables_look(struct world *world)
 {
     struct past_sessions *past = &world->past;
@@ -112,7 +113,8 @@ static void check_kiosk(struct world *world, struct kiosk_node *kiosk, instant n
 
 /* ---- tickets ---- */
 
-/* Returns when the booking's run of sessions ends, or 0 if one that is not over is not held. */
+/* Returns when the booking's run of consecutive sessions ends, or 0 if one of them is withdrawn
+ * before it is over. */
 static instant find_end(const struct catalogue *catalogue, struct session_plan plan, instant until,
                         instant now)
 {
@@ -157,8 +159,8 @@ static bool is_to_be_told(const struct concerned_row *rows, size_t n, const char
     return false;
 }
 
-/* Whether the holder has scanned the slip since the booking last changed. The kiosk's question may
- * reach the hub a little after a change. */
+/* Returns whether the holder has scanned the slip since the booking last changed. A scan shortly
+ * before the change counts too, because the kiosk's look-up may reach the hub a little later. */
 static bool has_scanned_since(const struct world *world, const char *ticket)
 {
     constexpr int ON_THE_WAY_S = 60;
@@ -185,7 +187,9 @@ static bool has_scanned_since(const struct world *world, const char *ticket)
 enum { COLUMNS_NUMBERED(HOLDER_COLUMNS) };
 #define HOLDER_SELECT "SELECT " COLUMNS_SQL(HOLDER_COLUMNS)
 
-/* The last op that told the holder anything has the words, if it is one of timetables.c. */
+/* Checks that each booking's holder knows its current time, location and cancellation, has scanned
+ * her slip since, or is on the staff's list of people to tell. If the last op that told her
+ * anything came from timetables.c, its body records what was said. */
 static void check_holders(struct world *world, instant now)
 {
     struct store *hub = world->hub.ctl;
@@ -208,7 +212,7 @@ static void check_holders(struct world *world, instant now)
         struct session_plan plan;
         const char *ticket = query_text(query, HOLDER_COLUMN_TICKET);
         bool is_off = query_int(query, HOLDER_COLUMN_IS_OFF) != 0;
-        /* A session's hours do not concern a holder with a turn. */
+        /* A session's hours do not matter to a holder who has her own time slot. */
         bool knows =
             is_off == (query_int(query, HOLDER_COLUMN_TOLD_OFF) != 0) &&
             (is_off ||
@@ -225,7 +229,9 @@ static void check_holders(struct world *world, instant now)
     }
 }
 
-/* Slots of different lengths overlap, so the pools cannot show this. Every room holds one party. */
+/* Checks that no room has two bookings that overlap in time. Every room holds one party, and the
+ * sessions' counts of free places cannot reveal a clash, because sessions of different lengths
+ * overlap. */
 static void check_rooms(struct world *world)
 {
 #define GIVEN_TWICE                                                                                \

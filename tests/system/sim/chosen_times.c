@@ -24,7 +24,9 @@ instant chosen_times_pick(struct world *world, const struct kiosk_node *kiosk,
     return 0;
 }
 
-/* No planted bug needs turns to be found. */
+/* Now and then replaces the visitor's chosen session by one that has time slots. Runs with a
+ * deliberately planted bug are left unchanged, because none of those bugs needs time slots to be
+ * found. */
 void chosen_times_offer(struct world *world, struct kiosk_node *kiosk, struct session_pick *pick)
 {
     struct rng rng = rng_fork(&world->rng, 51000000 + (uint64_t)world->now_ms);
@@ -44,8 +46,8 @@ void chosen_times_offer(struct world *world, struct kiosk_node *kiosk, struct se
     }
 }
 
-/* A restored hub may give out a time again before a kiosk reminds it of the first holder. It
- * must then tell staff. */
+/* Checks that no time slot is overbooked. The exception is a restored hub, which may give out a
+ * slot again before a kiosk resends the first holder's booking. The hub must then tell staff. */
 void chosen_times_look(struct world *world)
 {
     for (size_t i = 0; i < TURNED_COUNT; i++) {
@@ -66,7 +68,8 @@ void chosen_times_look(struct world *world)
     }
 }
 
-/* Returns the booking's time if nothing but a check-in has happened to it since the op, or -1. */
+/* Returns the start of the time slot of the booking made by the op `told`, or 0 if it has no slot.
+ * Returns -1 if anything but a check-in has happened to the booking since. */
 static instant read_time(struct db *db, const struct told *told)
 {
     return db_int(db, -1,
@@ -78,8 +81,8 @@ static instant read_time(struct db *db, const struct told *told)
                   "b", told->id.bytes, (size_t)OP_ID_SIZE);
 }
 
-/* A party of one fits into any free turn, and a session that has not begun has one for each place.
- */
+/* Checks that a party of one always gets a time. It fits into any free time slot, and a session
+ * that has not begun has one for each place. */
 static void check_free_places(struct world *world)
 {
     struct db *db = store_db(world->hub.ctl);

@@ -1,5 +1,5 @@
-/* Editors at the hub and at kiosks change paragraphs and tiles of the same page and menu. Each
- * publication writes a word of its own, by which the checker finds it in the content. */
+/* Simulates editors at the hub and at kiosks who change paragraphs and tiles of the same page and
+ * menu. Each publication writes a unique word, by which the checker finds it in the content. */
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
@@ -50,7 +50,8 @@ static void change(json_t *page, json_t *menu, const char *word, struct rng *rng
     }
 }
 
-/* Returns NULL if this editor has nothing to change. */
+/* Returns content edits that write `word` into a page or menu of this store, or NULL if the editor
+ * has nothing to change. */
 static json_t *make_edits(struct world *world, struct store *store, const char *word,
                           struct rng *rng)
 {

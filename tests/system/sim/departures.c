@@ -18,7 +18,8 @@ static bool read_text(struct query *query, char *out, size_t size)
     return is_found;
 }
 
-/* The officer works only at the hub, so the keys of a colleague will do. */
+/* Hires a temporary officer. The officer works only at the hub, so a copy of a colleague's keys is
+ * enough. */
 static void hire(struct world *world)
 {
     struct member member = world->staff[0].member;

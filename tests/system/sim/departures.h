@@ -4,9 +4,10 @@
 
 #include "world.h"
 
-/* A temporary officer is hired, moves a request, or leaves. The hub must be up. */
+/* Simulates one action: a temporary staff member is hired, works on a request, or leaves. The hub
+ * must be up. */
 void departures_act(struct world *world);
-/* After the calm: no open request belongs to somebody who has left. */
+/* Checks at the end, once all has synced, that no open request belongs to a member who has left. */
 void departures_check(struct world *world);
 
 #endif

@@ -8,7 +8,8 @@
 #include "actors.h"
 #include "checker.h"
 
-/* A kiosk may be offline, so the corrections of one request arrive in any order. */
+/* Simulates staff who correct and merge requests. A kiosk may be offline, so the corrections of one
+ * request arrive in any order. */
 static void correct_answer(struct world *world, struct rng *rng)
 {
     char ticket[TICKET_SIZE];
@@ -26,7 +27,8 @@ static void correct_answer(struct world *world, struct rng *rng)
     }
 }
 
-/* The hub refuses those of which the kinds do not allow it. */
+/* Merges two requests, or changes a request's kind. The hub refuses the attempts that the requests'
+ * kinds do not allow. */
 void duplicates_act(struct world *world)
 {
     struct rng rng = rng_fork(&world->rng, 19000000 + (uint64_t)world->now_ms);

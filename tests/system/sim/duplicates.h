@@ -5,7 +5,8 @@
 #include "world.h"
 
 void duplicates_act(struct world *world);
-/* A merged request stands as the one that it follows, unless its own resident has had her say. */
+/* Checks that a merged request follows the state of its lead request, unless its own resident has
+ * withdrawn or confirmed it. */
 void duplicates_check(struct world *world);
 
 #endif

@@ -16,13 +16,15 @@ static const char new_form[] =
     "{\"icon\":\"doc\",\"name\":\"借梯子\",\"line\":\"当天答复\",\"cost\":\"免费\",\"urgencies\":["
     "{\"id\":\"usual\",\"name\":\"一般\",\"promise\":\"尽快\",\"within\":{\"unit\":\"hours\",\"n\":8}}]}";
 
-/* No planted bug needs an editor to be found. */
+/* Returns whether this simulation run has editors. Runs with a deliberately planted bug have none,
+ * because none of those bugs needs an editor to be found. */
 static bool has_editors(const struct world *world)
 {
     return world->options.seed % 3 == 2 && world->options.plant == PLANT_NONE;
 }
 
-/* The programme's own activities and forms belong to all stations, and have no category. */
+/* Picks an object that an editor made. The simulation's built-in activities and forms are told
+ * apart because they belong to all stations and have no category. */
 static const char *pick_own(struct studio *studio, enum content_kind kind, struct rng *rng,
                             struct arena *arena)
 {
@@ -142,7 +144,8 @@ void editors_act(struct world *world)
     }
 }
 
-/* Returns NULL if this visitor keeps the first pick. */
+/* Returns the kiosk's catalogue if this visitor is to pick something that editors made, or NULL if
+ * she keeps her first pick. */
 static const struct catalogue *look(struct world *world, struct kiosk_node *kiosk, struct rng *rng)
 {
     *rng = rng_fork(&world->rng, 42000000 + (uint64_t)world->now_ms);

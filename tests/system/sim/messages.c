@@ -26,18 +26,22 @@ enum {
 static const char label[] = "M";
 static const char robot[] = "robot";
 
-/* One request that reached a service. */
+/* One HTTP request that reached a simulated messaging service. */
 struct request {
     int64_t row, at_ms, answer_ms;
     char key[KEY_MAX], channel[CHANNEL_ID_MAX + 1];
-    char keys[KEYS_MAX]; /* of all rows that it carries, each in square brackets */
+    /* The keys of all outbox rows that the request carries, each in square brackets. */
+    char keys[KEYS_MAX];
     enum notification_priority priority;
     struct messaging_result result;
-    size_t call; /* its position among the calls, unless it is a post */
+    /* The request's index in the list `calls` of phone calls and SMS. It is unused for a chat
+     * message. */
+    size_t call;
     bool is_post;
-    bool is_new_event; /* It happened after the last restore. */
+    /* Whether the event that the message reports happened after the hub's last restore. */
+    bool is_new_event;
     bool is_delivered;
-    bool is_open; /* The hub has not yet committed its answer. */
+    bool is_open; /* Whether the hub has yet to commit the service's response. */
 };
 
 struct messages {
@@ -57,7 +61,8 @@ static instant hub_wall(const struct world *world)
     return world->hub.env.env.wall(world->hub.env.env.ctx);
 }
 
-/* Sending doubles the cost of a history, and many hubs have no channel. */
+/* Returns whether this simulation run has message channels. Most have none, because sending doubles
+ * a run's cost, and many real hubs have none either. */
 bool messages_has_channels(const struct world *world)
 {
     return world->options.seed % 4 == 0 || world->options.plant == PLANT_REFUSAL_AS_SENT ||
@@ -136,7 +141,8 @@ static void describe(struct store *store, const struct delivery *delivery, struc
     }
 }
 
-/* It is noted before the step is committed, because a commit that reports an error may stand. */
+/* Adds a phone call or SMS to the model of the provider's limits. That is done before the hub's
+ * transaction is committed, because a commit that reports an error may still have taken effect. */
 static void note_call(struct world *world, const struct delivery *delivery, struct request *request)
 {
     struct call call = {.at = hub_wall(world), .way = delivery->message.way};
@@ -152,7 +158,8 @@ static void note_call(struct world *world, const struct delivery *delivery, stru
     request->call = calls_add(&world->messages->calls, &call);
 }
 
-/* As in hub/threads/sender.c. */
+/* Stores the services' responses and takes the next messages from the outbox, as
+ * hub/threads/sender.c does. */
 static void settle_and_claim(void *ctx, struct store *store)
 {
     struct world *world = ctx;
@@ -212,7 +219,8 @@ bool messages_make_job(struct world *world, struct hub_request *out)
 
 /* ---- the services ---- */
 
-/* The provider applies its limits to what no fault has stopped. A time-out hides its refusal. */
+/* Applies the provider's limits to a message that no injected fault has stopped. A time-out hides
+ * the provider's refusal. */
 static void apply_limits(struct world *world, struct request *request)
 {
     struct calls *calls = &world->messages->calls;
@@ -264,8 +272,9 @@ static void answer(struct world *world, struct request *request)
           messaging_outcome_name(request->result.outcome));
 }
 
-/* The outbox never repeats a resident's text, even after a time-out or a power cut. But a restore
- * may lose that staff took a request, and taking it once more is a new event with the same key. */
+/* Checks a sent message: no resident gets the same SMS twice, even after a time-out or a power cut,
+ * and the chat robot's rate limit is kept. A repeat is allowed after a restore, which may lose that
+ * staff took a request: taking it once more is a new event with the same key. */
 static void check_request(struct world *world, const struct request *request)
 {
     const struct messages *messages = world->messages;
@@ -276,7 +285,8 @@ static void check_request(struct world *world, const struct request *request)
             !(request->is_new_event && old->at_ms <= world->hub.restored_ms)) {
             violation(world, label, "a resident is texted twice for %s", request->key);
         }
-        /* A restored hub cannot know what its predecessor has just sent. */
+        /* Messages from before a restore do not count, because the restored hub cannot know of
+         * them. */
         within_minute += str_equal(old->channel, request->channel) &&
                          old->at_ms > request->at_ms - 60000 && old->at_ms > world->hub.restored_ms;
     }
@@ -353,7 +363,9 @@ static void check_rows(struct world *world, struct db *db)
     }
 }
 
-/* An alarm that staff took or closed before any service delivered it needs no message. */
+/* Checks that no alarm is shown as sent unless a message about it was delivered, and that an open
+ * alarm without one is shown as failed. An alarm that staff took or closed first needs no
+ * message. */
 static void check_alarms(struct world *world, struct db *db)
 {
     struct query *query = db_query(
@@ -374,7 +386,8 @@ static void check_alarms(struct world *world, struct db *db)
     }
 }
 
-/* A taking by link has a job of its own, which makes it lapse. */
+/* Checks that every open alarm has a timer pending: either for its next escalation, or, if somebody
+ * took charge of it by a message's link, the one that makes that lapse. */
 static void check_next_steps(struct world *world, struct db *db)
 {
     struct query *query = db_query(

@@ -22,7 +22,8 @@ void namesakes_act(struct world *world)
     struct rng rng = rng_fork(&world->rng, 43000000 + (uint64_t)world->now_ms);
     struct db *db = store_db(world->hub.ctl);
     SCOPED_BUF body = {};
-    /* No planted bug needs a merge to be found. */
+    /* Runs with a deliberately planted bug merge no residents, because none of those bugs needs a
+     * merge to be found. */
     if (world->options.plant != PLANT_NONE || !rng_chance(&rng, 100)) {
         return;
     }

@@ -1,4 +1,5 @@
-/* A head merges entries of the register at the hub, while kiosks go on noting visits to both. */
+/* A manager merges two entries of the residents' register at the hub, while kiosks go on noting
+ * visits to both. */
 #ifndef SYSTEM_SIM_NAMESAKES_H
 #define SYSTEM_SIM_NAMESAKES_H
 

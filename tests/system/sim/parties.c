@@ -31,7 +31,7 @@ static void submit(struct world *world, enum op_kind kind, const struct job_body
 
 /* ---- staff ---- */
 
-/* Often it is an officer who will leave (departures.h). */
+/* Picks the member who acts. Often it is a temporary officer who will leave (departures.h). */
 static const char *pick_member(struct world *world, struct rng *rng, char id[CONTENT_ID_SIZE])
 {
     bool is_leaving =
@@ -41,7 +41,8 @@ static const char *pick_member(struct world *world, struct rng *rng, char id[CON
     return is_leaving ? id : world->staff[rng_range(rng, 0, STAFF - 1)].member.id;
 }
 
-/* The roofer is not in every revision of the content. */
+/* Staff pass the request on to a random outside party. "roofer" is missing from some revisions of
+ * the content. */
 static void pass_on(struct world *world, struct rng *rng, const struct link *link)
 {
     static const char *const parties[] = {"plumber", "plumber", "roofer", nullptr};
@@ -110,7 +111,8 @@ static void follow_up(struct world *world, struct rng *rng, const struct link *l
 
 /* ---- the party and the resident ---- */
 
-/* It mostly takes the step that is next, and else any. */
+/* The outside party submits an op through its job's web link: mostly the one that fits the job's
+ * state, and otherwise a random one. */
 static void use_link(struct world *world, struct rng *rng, const struct link *link,
                      enum job_state state)
 {
@@ -134,7 +136,8 @@ static void use_link(struct world *world, struct rng *rng, const struct link *li
     submit(world, kind, &body);
 }
 
-/* She does not always wait until it is finished. */
+/* The resident confirms or reopens her request at a random kiosk, sometimes before the outside
+ * party has finished. */
 static void answer_at_kiosk(struct world *world, struct rng *rng, const char *ticket)
 {
     struct kiosk_node *kiosk = &world->kiosks[rng_range(rng, 0, world->kiosks_len - 1)];
@@ -147,7 +150,8 @@ static void answer_at_kiosk(struct world *world, struct rng *rng, const char *ti
     }
 }
 
-/* One of the latest links that were ever given out, whatever has become of its job. */
+/* Picks one of the latest job links that were given to outside parties, whatever has become of its
+ * job. Returns false if it picks none. */
 static bool pick_link(const struct world *world, struct rng *rng, struct link *out, bool *is_silent)
 {
     for (size_t i = world->model.told_len; i > 0; i--) {
@@ -207,7 +211,8 @@ void parties_act(struct world *world)
 /* ---- checks ---- */
 
 #define ACCEPTED(name, kinds) " " name ".code = 'accepted' AND " name ".kind IN(" kinds ")"
-/* A merged request has the state of the one that it follows. */
+/* An SQL condition that is true if the request r took part in no merge. Merged requests are left
+ * out of the checks, because they follow the state of another request. */
 #define IS_ALONE                                                                                   \
     " r.ticket NOT IN (SELECT ticket FROM op WHERE kind = 'merge'"                                 \
     "  UNION SELECT body ->> 'into' FROM op WHERE kind = 'merge')"
@@ -216,8 +221,9 @@ void parties_act(struct world *world)
     "  AND e.kind IN('reopen', '" JOB_EVENT_NOT_MENDED "')), 0)"
 
 /* clang-format off */
-/* Since it was last reopened, staff have closed it, or a party has finished and the resident has
- * confirmed that. A wish and its claim also end when staff deliver or complete the wish. */
+/* Checks that each closed request was closed properly: since it was last reopened, staff have
+ * closed it, or a party has finished and the resident has confirmed that. A wish and its claim also
+ * end when staff deliver or complete the wish. */
 static void check_done(struct world *world, struct db *db)
 {
     expect_no_rows(world, db,
@@ -246,7 +252,8 @@ static void check_done(struct world *world, struct db *db)
         "a referred request counts as something else");
 }
 
-/* A step needs a job that the hub knows, that nobody has ended, and whose request is not closed. */
+/* Checks that each accepted op by an outside party belongs to a job that the hub knows, that has
+ * not ended, and whose request is not closed. */
 static void check_links(struct world *world, struct db *db)
 {
     expect_no_rows(world, db,
@@ -270,7 +277,8 @@ static void check_links(struct world *world, struct db *db)
         "a party saw the phone without the resident's agreement");
 }
 
-/* When its member leaves or hands it on, a request waits at the desk like a new one. */
+/* Checks that each open job has an active staff member responsible for it. The exception is a
+ * request whose member has left or handed it on, which waits to be taken like a new one. */
 static void check_responsible(struct world *world, struct db *db)
 {
     expect_no_rows(world, db,

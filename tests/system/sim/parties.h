@@ -1,16 +1,20 @@
-/* Outside parties (features/jobs/job.h). Staff pass requests on, remind, take back and refer. The
- * parties accept, decline, fall silent and finish, and go on using their links after the job has
- * ended or a restore has lost it. Residents answer at any kiosk, with or without a line. */
+/* Simulates outside repairers and offices, called parties (features/jobs/job.h). Staff pass
+ * requests on to them, remind them, take requests back and refer them elsewhere. The parties
+ * accept, decline, fall silent and finish, and go on using their job's web link after the job has
+ * ended or a restore has lost it. Residents confirm or reopen the work at any kiosk, online or
+ * offline. */
 #ifndef SYSTEM_SIM_PARTIES_H
 #define SYSTEM_SIM_PARTIES_H
 
 #include "world.h"
 
-/* Somebody takes a step; the next comes a little later. */
+/* Simulates one action by staff, an outside party or a resident, and schedules the next a little
+ * later. */
 void parties_act(struct world *world);
-/* These hold at any time. */
+/* Checks the rules about outside parties' jobs that hold at any point of a simulation run. */
 void parties_look(struct world *world);
-/* After the calm. */
+/* Checks the rules about outside parties' jobs that hold at the end, once faults have stopped and
+ * all has synced. */
 void parties_check(struct world *world);
 
 #endif

@@ -15,7 +15,8 @@
 #include "programme.h"
 #include "trace.h"
 
-/* The same numbers as the visitors at kiosks have, so that one person uses both. */
+/* These are the same phone numbers as the visitors at kiosks have, so that one person uses both a
+ * kiosk and her phone. */
 constexpr int RESIDENTS = 400;
 constexpr int ERASE_DAYS = 90;
 
@@ -50,7 +51,8 @@ static void want_help(const struct world *world, struct rng *rng, struct intent 
     sign_as(rng, &intent->person);
 }
 
-/* A ticket that was made by phone is cancelled on its page. False: there is none. */
+/* Picks a ticket that was made by phone, to cancel it on its page. Returns false if there is
+ * none. */
 static bool want_to_cancel(struct world *world, struct rng *rng, struct intent *intent)
 {
     for (size_t i = world->model.told_len; i > 0; i--) {
@@ -157,7 +159,8 @@ void phones_act(struct world *world)
 
 void phones_check(struct world *world)
 {
-    /* A resident who takes back a lapsed offer does so through staff, and not by phone. */
+    /* Bookings that once lapsed or were called off are left out: a resident gets such a place back
+     * through staff, and not by phone. */
     expect_no_rows(world, store_db(world->hub.ctl),
                    "SELECT b.session, sum(b.seats) || ' places' FROM booking b"
                    " JOIN op o ON o.n = b.op JOIN content c ON c.kind IN('series','room')"

@@ -26,7 +26,8 @@ static json_t *make_clock(instant at)
     return json_sprintf("%02d:%02d", (int)(second / HOUR_S), (int)(second / MINUTE_S % 60));
 }
 
-/* The session's earlier change is replaced. */
+/* Returns the content edits that give the session a new location. They replace any earlier change
+ * of that session. */
 static json_t *make_edits(struct world *world, const char *session, const struct session_plan *plan,
                           struct arena *arena)
 {
@@ -60,7 +61,8 @@ void relocations_act(struct world *world)
     struct session_plan plan;
     SCOPED_ARENA arena = {};
     char session[CONTENT_ID_SIZE] = "";
-    /* Only the activities of editors.h are complete enough for the checks of a publication. */
+    /* Only runs with simulated editors (editors.h) move sessions, because only their activities are
+     * complete enough to pass the checks of a publication. */
     if (world->options.seed % 3 != 2 || world->options.plant != PLANT_NONE ||
         !rng_chance(&rng, 100)) {
         return;

@@ -52,20 +52,24 @@ void scans_act(struct world *world, struct kiosk_node *kiosk, struct rng *rng)
                   &(struct saying){.kind = OP_CHECK_IN, .members = members, .ticket = ticket});
 }
 
-/* The scans of bookings that have kept their time, and have had a place from the start. */
+/* SQL that selects the check-in scans (c) of bookings (b) that have kept their time, and have had a
+ * place from the start. */
 #define SCANS                                                                                      \
     "SELECT b.ticket, b.state || ', scan ' || c.code || ' ' || c.reason FROM booking b"            \
     " JOIN op made ON made.n = b.op JOIN op c ON c.ticket = b.ticket AND c.kind = 'check_in'"      \
     " WHERE c.body ->> 'slip' = 1 AND made.code = 'accepted' AND NOT EXISTS (SELECT 1"             \
     "  FROM ticket_event e WHERE e.ticket = b.ticket AND e.kind NOT IN('check_in', 'miss'))"
 #define IS_IN_TIME "(c.judged_at >= b.starts_at - 3600 AND c.judged_at < b.ends_at)"
-/* A restore may lose the content that had made the session later when the scan was refused. */
+/* Matches a scan that was refused as too early because the session started later at that time. A
+ * restore may since have lost the content change that had made it later. */
 #define WAS_LATER "(c.reason = 'not_open' AND c.data ->> 'until' > b.starts_at - 3600)"
-/* The editors' activities and rooms, whose ids have a dash, belong to the first station. */
+/* Matches a scan at another station than the session's. The editors' activities and rooms, whose
+ * ids have a dash, belong to the station "demo". */
 #define IS_ELSEWHERE                                                                               \
     "(b.programme LIKE '%-%' AND c.kiosk IN (SELECT id FROM kiosk WHERE station <> 'demo'))"
-/* A restore has lost the call-off for which the scan was refused. While nobody has come to the
- * session, the hub keeps the scan and counts her neither as present nor as absent. */
+/* Matches a scan that was refused because the session was cancelled, where a restore has since lost
+ * that cancellation. While nobody has come to the session, the hub keeps the scan and counts the
+ * visitor neither as present nor as absent. */
 #define AWAITS_OTHERS                                                                              \
     "(c.reason = 'not_allowed_now' AND b.state = 'booked'"                                         \
     " AND EXISTS (SELECT 1 FROM due WHERE kind = '" SCAN_TIMER "' AND key = b.ticket)"             \

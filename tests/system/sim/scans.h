@@ -6,7 +6,8 @@
 #include "world.h"
 
 void scans_act(struct world *world, struct kiosk_node *kiosk, struct rng *rng);
-/* After the calm: a scan that was made in time has checked its booking in, and no other has. */
+/* Checks at the end that each scan made in time has checked its booking in, and that no other scan
+ * has. */
 void scans_check(struct world *world, struct db *db);
 
 #endif

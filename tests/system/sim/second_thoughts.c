@@ -8,7 +8,8 @@
 #include "base/scope.h"
 #include "checker.h"
 
-/* Each row is the ticket, a space, and the members that the op has besides its ticket. */
+/* Each row that these queries return has a ticket number, a space, and the op's other JSON
+ * members. */
 static const struct {
     enum op_kind kind;
     const char *sql;
@@ -45,7 +46,8 @@ void second_thoughts_act(struct world *world, struct rng *rng)
     char *members = row + strcspn(row, " ");
     SCOPED_BUF body = {};
     *members++ = '\0';
-    if (kind == OP_STRIKE) { /* It names its ticket in `ref`. */
+    /* OP_STRIKE, which deletes a text, has no member "ticket". It names its ticket in "ref". */
+    if (kind == OP_STRIKE) {
         buf_printf(&body, "{%s}", members);
     } else {
         buf_printf(&body, "{\"ticket\":\"%s\",%s}", row, members);

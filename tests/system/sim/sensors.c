@@ -28,7 +28,8 @@ static void check_delivery(struct world *world, const struct sensor_device *devi
     }
 }
 
-/* Returns how many ops the hub then has, or -1 if it could not store the push. */
+/* Delivers a sensor platform's report to the hub. Returns how many ops the hub then has, or -1 if
+ * it could not store the report. */
 static int64_t deliver(struct world *world, const char *body, instant now)
 {
     struct store *store = world->hub.ctl;
@@ -95,7 +96,8 @@ void sensors_check(struct world *world, struct db *db)
                    "SELECT kind, reason FROM op WHERE body ->> 'sensor' IS NOT NULL"
                    " AND code <> 'accepted'",
                    "a sensor's report was refused");
-    /* The first alarm was open, and less than an hour old, when the second was raised. */
+    /* Finds a second alarm of one device that was raised while the first was open and less than an
+     * hour old. */
     expect_no_rows(world, db,
                    "SELECT s.alarm, t.alarm FROM sensor_alarm s JOIN alarm a ON a.id = s.alarm"
                    " JOIN sensor_alarm t ON t.device = s.device AND t.alarm <> s.alarm"

@@ -49,7 +49,8 @@ void sightings_act(struct world *world)
     }
 }
 
-/* The ops that count as a sighting: reports, and joins by somebody who had not joined before. */
+/* SQL for the ops that each count as one person's sighting of a hazard: a report, or the joining of
+ * a report by somebody who had not joined it before. */
 #define SEEN                                                                                       \
     "WITH seen AS (SELECT * FROM op WHERE code = 'accepted' AND waits = 0 AND"                     \
     " (kind = 'file' AND body ->> 'spot' <> '' OR kind = 'join' AND reason = 'none')) "
@@ -62,7 +63,9 @@ static void check_joins(struct world *world, struct db *db)
                         " WHERE op NOT IN (SELECT n FROM seen)",
                    "a sighting is miscounted");
     if (world->has_old_copies) {
-        return; /* a restored hub judged some of them without knowing the others */
+        /* A restored hub judged some of these ops without knowing the others, so they are not
+         * checked. */
+        return;
     }
     expect_no_rows(world, db,
                    SEEN "SELECT s.ticket, count(*) FROM seen s JOIN envelope e ON e.op = s.n"
@@ -74,7 +77,8 @@ static void check_joins(struct world *world, struct db *db)
                         " ON e.ticket = s.ticket AND e.kind = 'withdraw' AND e.turn > s.turn"
                         " WHERE s.kind = 'join'",
                    "others were waiting for a report");
-    /* A merged report ends with its lead, and only the lead has that event. */
+    /* Checks that joining a report was refused only after it had ended. For a merged report, only
+     * the request into which it was merged has that event. */
     expect_no_rows(world, db,
                    "SELECT ticket, reason FROM op o WHERE kind = 'join' AND code = 'refused'"
                    " AND NOT EXISTS (SELECT 1 FROM ticket_event e WHERE e.ticket IN(o.ticket,"

@@ -1,5 +1,5 @@
-/* The power goes while the hub commits a clerk's op. The op may survive although the clerk was told
- * of a failure, and the checker must know it by the ticket in its body. */
+/* The power fails while the hub commits a clerk's op. The op may survive although the clerk was
+ * told of a failure, and the checker must recognise it by the ticket in its body. */
 #include "lib/db/db.h"
 #include "support/check.h"
 
@@ -15,7 +15,8 @@ static int64_t count_extensions(struct world *world)
                   "");
 }
 
-/* Returns whether an op has survived that was reported as failed. */
+/* Cuts the power during one commit after another. Returns whether an op has survived that was
+ * reported as failed. */
 static bool cut_commits(struct world *world)
 {
     for (int tries = 0, calls = 1; tries < TRIES_MAX; tries++) {
@@ -29,7 +30,9 @@ static bool cut_commits(struct world *world)
         if (has_failed && count_extensions(world) > before) {
             return true;
         }
-        calls += has_failed ? 1 : -1; /* The cuts close in on the commit's last call. */
+        /* The moment of the power cut is adjusted until it hits the commit's last file
+         * operation. */
+        calls += has_failed ? 1 : -1;
     }
     return false;
 }
@@ -43,7 +46,8 @@ int main(void)
     CHECK(cut_commits(&world));
     checker_look(&world);
     CHECK_STR(world.first_violation, "");
-    /* An op that nobody has tried is still a violation. */
+    /* With the simulation's record of attempted ops emptied, the surviving op counts as one that
+     * nobody attempted, which the checker must still report. */
     model_fini(&world.model);
     checker_look(&world);
     CHECK(world.violations > 0);

@@ -15,7 +15,7 @@
 #include "trace.h"
 #include "troubles.h"
 
-/* A history begins at 8:00, so some of these sessions begin and end within it. */
+/* A simulation run begins at 8:00, so some of these sessions begin and end within it. */
 static const char new_room[] =
     "{\"icon\":\"table\",\"name\":\"议事室\",\"line\":\"十二个座位\",\"cost\":\"免费\","
     "\"repeat\":{\"every\":\"day\"},\"starts\":\"08:00\",\"ends\":\"12:00\",\"slot_minutes\":30,"
@@ -27,7 +27,8 @@ static const char new_class[] =
     "\"party_max\":3,\"waiting_max\":4,\"opens_days\":7,"
     "\"no_show_minutes\":10,\"where\":\"大厅\"}";
 
-/* No planted bug needs a changed timetable to be found. */
+/* Returns whether this simulation run changes timetables. Runs with a deliberately planted bug do
+ * not, because none of those bugs needs that to be found. */
 static bool has_timetables(const struct world *world)
 {
     return world->options.seed % 3 != 0 && world->options.plant == PLANT_NONE;
@@ -54,7 +55,8 @@ struct editing {
     day_number today;
 };
 
-/* Takes the value; NULL removes the key. */
+/* Adds an edit that sets this key of the room or class, unless it has that value already. Takes
+ * ownership of `value`, and NULL removes the key. */
 static void set_key(struct editing *editing, const char *key, json_t *value)
 {
     struct thing thing = {editing->is_room ? "room" : "series", editing->id, "", key};
@@ -109,7 +111,8 @@ static void edit_place(struct editing *editing)
     set_key(editing, "where", json_make_text(places[rng_range(editing->rng, 0, 2)], ""));
 }
 
-/* The room is closed for two days, or the class begins or ceases to need it. */
+/* Adds an edit that closes the room for two days, or that makes the class use the room or stop
+ * using it. */
 static void edit_use(struct editing *editing)
 {
     day_number first = editing->today + (day_number)rng_range(editing->rng, 0, 2);
@@ -122,7 +125,8 @@ static void edit_use(struct editing *editing)
     }
 }
 
-/* Dates are whole days. Some lie a few minutes ahead instead, so that they pass in the history. */
+/* Adds a start and an end to the publication. They are normally whole days, but some lie a few
+ * minutes ahead, so that they pass during the simulation run. */
 static void add_dates(json_t *body, struct rng *rng, instant now)
 {
     bool is_soon = rng_chance(rng, 300);
@@ -180,7 +184,8 @@ static void take_back(struct world *world, struct rng *rng)
     }
 }
 
-/* The hub ignores the members that say what the holder has heard. The checker reads them. */
+/* Staff tell a holder of a change. The op has extra JSON members that say what she heard, which the
+ * hub ignores and the checker reads. */
 static void tell(struct world *world, struct rng *rng, instant now)
 {
     SCOPED_FREE struct change_row *rows = nullptr;

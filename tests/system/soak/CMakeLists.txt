@@ -1,6 +1,7 @@
-# The station through 400 days, some of them lived; each of them by `./yizhan soak`.
-# Three visits are enough for the millisecond counter to wrap and for both restores; outside CI they
-# have the sanitizers. The sixteen visits of the whole span run optimised.
+# The soak test takes a station through 400 days, but simulates activity on only some of them,
+# whereas `./yizhan soak` simulates every day. The short run has three such days, enough for the
+# millisecond counter to wrap and for the test's two restores, and outside CI it uses the
+# sanitizers. The run over the whole span has sixteen, and uses the optimised programs.
 set(soak ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/soak.py)
 add_test(NAME soak_short COMMAND ${soak} --days 150 --every 50)
 set_tests_properties(soak_short PROPERTIES

@@ -91,7 +91,8 @@ yizhan_sample(stations_two_stations the_newer_station_has_the_first_id)
 yizhan_sample(stations_first_week the_point_says_when_staff_are_there
   today_lists_a_confidential_session_by_its_real_name the_rest_stop)
 
-# The linker takes this table of facts instead of the library's.
+# These builds of the hub and the kiosk link longer_facts.c, whose table of an event's displayed
+# facts has one more row and replaces the library's.
 foreach(program hub kiosk)
   add_executable(longer-facts-${program} longer_facts.c ${PROJECT_SOURCE_DIR}/src/${program}/main.c)
   target_link_libraries(longer-facts-${program} PRIVATE flags ${program})

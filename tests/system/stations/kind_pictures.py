@@ -9,7 +9,8 @@ import unittest
 
 import stations
 
-from stage import PATIENCE_S, ROOT, StageTest  # stations has put its folder on the path
+# Importing `stations` has put this module's folder on the search path.
+from stage import PATIENCE_S, ROOT, StageTest
 
 FOLDER = pathlib.Path(ROOT, "src/hub/web/setup")
 

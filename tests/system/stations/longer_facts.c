@@ -1,4 +1,5 @@
-/* The table of facts with one more row, which shows a programme's `whom` under another label. */
+/* Replaces the table of the facts that are shown about a programme, such as its time and cost. It
+ * has one more row, which shows the programme's `whom` under another label. */
 #include "core/content/catalogue/fact_rows.h"
 #include "core/i18n/msg/editor.h"
 

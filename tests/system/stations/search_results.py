@@ -20,13 +20,14 @@ from clocks import MORNING
 from stage import BIN, PATIENCE_S, Stage
 
 FIRST_FEW = 3
-PHONE_SEARCHES_AN_HOUR = 30  # fewer than the hub allows one address
+PHONE_SEARCHES_AN_HOUR = 30  # This is fewer than the hub allows from one address.
 
 
 @dataclasses.dataclass
 class Results:
-    is_found: bool  # False: the page says that it has no answer, and the rows are only related.
-    rows: list  # of (KIND/ID without the station's prefix, name)
+    # If False, the page says that it has no answer, and the rows are only related results.
+    is_found: bool
+    rows: list  # Each row is (KIND/ID without the station's prefix, name).
 
     @property
     def ids(self):

@@ -1,4 +1,5 @@
-"""Ticks and typed totals at a wizard-made centre count everybody once."""
+"""At a centre made by the wizard, ticked check-ins and typed totals together count each participant
+once."""
 
 import re
 
@@ -39,7 +40,9 @@ class Attendance(StationTest):
             page = submit(self.client, page, ADD)
         self.assert_counted(1, 3)
 
-        for answer in "", SECOND, second:  # She has given none, or one for another day.
+        # A manually entered total must be refused with the question "which session?" if it names no
+        # session, or a session of another day.
+        for answer in "", SECOND, second:
             expect(self.enter(FIRST, 5, answer), "是哪一场")
         expect(self.enter(FIRST, 2, first), "已经算了 3 位")
         self.assert_counted(1, 3)
@@ -50,7 +53,7 @@ class Attendance(StationTest):
         self.enter(FIRST, 5, first, figure="events")
         self.assert_counted(1, 5)
 
-        # These entries name no session, like those of earlier releases.
+        # These manually entered totals name no session, like those of earlier releases.
         self.enter(SECOND, 2, SECOND)
         self.enter(SECOND, 2, SECOND, figure="events")
         self.assert_counted(3, 7)

@@ -1,4 +1,5 @@
-"""A card at wizard-made stations: a rider's break, and the touches of a regular's errands."""
+"""Tests a visitor's card with saved details at stations made by the wizard: a rider's break, and
+how many taps a regular visitor's tasks take."""
 
 import fnmatch
 
@@ -13,7 +14,9 @@ SCHOOL = {"days": "school-day", "hours": "16:30-18:00", "where": "东屋"}
 
 class Card(StationTest):
     def go(self, way):
-        """Taps these patterns of ids, on whichever page they are, and types the numbers."""
+        """Performs the space-separated steps in `way`. A word of digits is typed on the keypad. Any
+        other word is a glob pattern for the id of a control, which is tapped on whichever page it
+        is."""
         tree = self.kiosk.settled()
         for word in way.split():
             for step in ["key." + digit for digit in word] if word.isdigit() else [word]:

@@ -1,8 +1,8 @@
 """Reads the wizard's three stations in bad states, at the kiosk and on a phone: on a Saturday
-evening, offline, without a phone number, and after a reply. It fails if a message of
-tests/style/claims.txt is shown while one of its conditions is false, if a number is given without
-saying that nobody answers it, or if a cost is shown that the manager did not give.
-"""
+evening, offline, without the resident's phone number, and after a staff reply. It fails if a
+message of tests/style/claims.txt is shown while one of its conditions is false, if the station's
+phone number is given without saying that nobody answers it now, or if a cost is shown that the
+manager did not give."""
 
 import dataclasses
 import datetime
@@ -45,7 +45,8 @@ CONDITIONAL = {key: make_pattern(key) for key in LISTED if LISTED[key] != {"alwa
 
 
 def start_with_phones(stage, answers):
-    """Returns the station and a resident's phone."""
+    """Starts a station whose hub serves pages to phones. Returns the station and an HTTP client
+    that stands for a resident's phone."""
     own = stations.start_empty_hub(stage)
     own.hub.stop()
     own.hub.options, own.hub.public_url = ["--phones", "on"], "https://yizhan.example"
@@ -63,7 +64,9 @@ class ClaimsTest(StageTest):
         self.own, self.resident = start_with_phones(self.stage, answers)
 
     def check(self, where, words, moment, facts):
-        """Tabs part the phrases. `facts` has the conditions that the hours do not decide."""
+        """Records a fault for each message of claims.txt that occurs in `words` while one of its
+        conditions is false. `words` is a screen's texts, separated by tabs. `facts` has the
+        conditions that the opening hours do not decide."""
         is_staffed = self.answers.is_staffed(moment)
         holds = {"always": True, "texts": False, "staffed": is_staffed,
                  "phone answered": is_staffed or "night_phone" in self.answers.hours, **facts}
@@ -74,8 +77,12 @@ class ClaimsTest(StageTest):
                     if not holds[one]:
                         self.faults.setdefault(f"{key} is shown, but “{one}” is false", where)
         if MESSAGES["errands.general"] in words:
-            return  # An errand names an office's fee, and a number for the day on which she goes.
-        is_kept = where.endswith("slip")  # It is read on other days too.
+            # A page of the errand guide is exempt from the remaining checks: it names a government
+            # office's fee, and a phone number for the day on which the resident goes there.
+            return
+        # A slip need not say that nobody answers the phone now, because it is kept and read on
+        # other days too.
+        is_kept = where.endswith("slip")
         if (self.answers.station["phone"] in words and not is_staffed and not is_kept
                 and not re.search(r"没人(接|值班)|:\d\d 有人", words)):
             self.faults.setdefault("an unanswered number on " + where.rpartition(": ")[2], where)
@@ -112,7 +119,8 @@ class ClaimsTest(StageTest):
         forms = text(self.resident.get("/R/" + self.own.id))
         path = re.search(f"/R/{self.own.id}/[\\w-]*looks", forms)[0]
         form, = self.resident.get(path).forms
-        # The second report has other answers, or it would be offered the first one to join.
+        # The second report chooses other options in the form, or the page would offer to join the
+        # first report.
         answers = {name: [value for value in values if value][phone != ""]
                    for name, values in form.fields.items()
                    if re.fullmatch(r"f\.a\.[\w-]+(\.at)?", name) and name not in form.typed}
@@ -142,7 +150,9 @@ class ClaimsTest(StageTest):
             self.report_litter(phone)
 
     def read_station(self, answers, *expected):
-        """The walk must come across the expected claims, or it proves nothing about them."""
+        """Reads all screens of a station made from these wizard answers, and fails on any false
+        claim. The messages in `expected` must be among those seen, or the test would prove nothing
+        about them."""
         self.begin(answers)
         content = self.own.export()
         self.read_kiosk(content, SATURDAY_EVENING)

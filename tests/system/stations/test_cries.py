@@ -1,4 +1,5 @@
-"""A cry for help at stations of the wizard and of earlier releases, with the real programs."""
+"""Tests, with the real programs, how a resident's message about danger to a life (a cry for help)
+is handled at stations made by the wizard and by earlier releases."""
 
 import datetime
 import os
@@ -23,7 +24,8 @@ NIGHT_PHONE = stations.CENTRE.hours["night_phone"]
 
 
 def answer(client):
-    """Follows the red line of 今天, and presses the only button."""
+    """Opens the red alert on the start page 今天, checks that it does not yet show the resident's
+    text or phone number, and takes the alarm."""
     link = re.search(RED_LINE, text(client.get("/counter")))[0]
     page = client.get(link)
     assert WORDS not in text(page) and "tel:138" not in text(page)
@@ -64,7 +66,8 @@ class Night(StageTest):
 
     def a_phone_needs_no_code(self, number):
         phone = plain_client.Client(self.own.hub.port)
-        phone.follow = lambda page: page  # It would be led to the public address.
+        # Redirects are not followed, because they lead to the hub's public address.
+        phone.follow = lambda page: page
         path = f"/R/{self.own.id}/message"
         sent = submit(phone, phone.get(path), 'name="f.a.words"',
                       {"f.a.words": WORDS, "phone": number, "f.consent": "1"}, path)

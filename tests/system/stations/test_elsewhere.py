@@ -149,7 +149,8 @@ class Elsewhere(MemberTest):
         self.assertNotIn(NAME, self.search_phone("法律咨询"))
 
     def test_stations_keep_the_order_of_their_opening(self):
-        """The default neighbours are the first nine in this order."""
+        """The order matters because a station's default neighbours are the first nine stations in
+        it."""
         self.begin()
         point = self.open_station(stations.POINT)
         order = {row["id"]: json.loads(row["body"])["order"]

@@ -17,7 +17,8 @@ CONTACT = {"phone": "13812345641", "f.name": "Carter", "f.consent": "1"}
 
 
 def find_hidden_english(page):
-    """Returns the keys whose English box waits for an English name."""
+    """Returns the keys of the editor form's fields whose English text box stays hidden until an
+    English name is typed."""
     box = r'data-on="f\.name\.en"[^>]* hidden>(?:(?!</div>).)*?name="f\.([\w.]+)\.en"'
     return set(re.findall(box, text(page), re.S))
 
@@ -36,7 +37,8 @@ class EnglishTest(test_programmes.StationTest):
         return html.unescape(text(self.resident.get(path + "?lang=en")))
 
     def send_on_phone(self, path, typed):
-        """Returns the address of the new ticket's page."""
+        """Submits the English phone form at `path` with these values. Returns the address of the
+        new ticket's page."""
         form, = (form for form in self.resident.get(path + "?lang=en").forms
                  if form.method == "POST")
         answer = self.resident.send("POST", path + "?lang=en",

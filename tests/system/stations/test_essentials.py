@@ -1,4 +1,5 @@
-"""The wizard's ticks tell riders what a rest stop has, what it lacks, and where the nearest is."""
+"""Tests that the facilities ticked in the setup wizard tell riders what a rest stop has, what it
+lacks, and where the nearest one of those is."""
 
 import dataclasses
 
@@ -31,7 +32,8 @@ class Essentials(test_programmes.StationTest):
         self.assertIn("往东 100 米的公厕", self.tap("amenity.none.toilet").text())
         self.assertIn("往东 100 米的公厕", self.tap("nav.back", "menu.about").text())
 
-        # She adds a toilet with the usual icon, and something else with that of Wi-Fi.
+        # The manager adds a toilet with the usual icon, and another facility with the icon of
+        # Wi-Fi.
         for fields in ({"f.essential": "toilet", "f.name": "卫生间", "f.icon": "wrench"},
                        {"f.essential": "other", "f.name": "对讲机", "f.icon": "wifi"}):
             self.manager.publish(self.client.fill(self.open("content/amenity/new"), "f.name",

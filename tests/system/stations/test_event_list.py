@@ -129,12 +129,14 @@ class EventList(test_events.EventTest):
         self.assertIn("不会有人打给您", self.ask(nameless).text)
 
     def read_sessions(self, query=""):
-        """Returns the current tabs, and the page."""
+        """Opens the staff's list of sessions. Returns the labels of its selected tabs for the first
+        day, and its HTML."""
         page = text(self.client.get(f"/counter/sessions?station={self.own.id}{query}"))
         return re.findall(r'aria-current="true">(从.天起)', page), page
 
     def the_export_says_how_many_came(self):
-        """It is 9:10 on the day."""
+        """Advances the clock to 9:10 on the event's day, checks a party in, and checks that the
+        export says how many came."""
         self.hub.stop()
         self.stage.clocks.pass_s(70 * 3600 + 600)
         self.client = sign_in(self.hub.start(), self.own.badge, self.own.pin)

@@ -1,4 +1,4 @@
-"""An event that a manager makes with the front of its form can be found and booked."""
+"""An event that a manager makes with only the first fields of its form can be found and booked."""
 
 import re
 

@@ -49,7 +49,8 @@ class FactTable(test_events.EventTest):
         self.assert_has(read_words(form.text), ADDED, DEADLINE, CAUTION)
         self.assert_has(read_words(text(self.open("new/book/" + event))), ADDED, DEADLINE, CAUTION)
         poster = read_words(text(self.open("poster/" + event)))
-        # The group message stands beside the poster, and both give the deadline as a date.
+        # The page has the poster and a text for the group chat, so each fact occurs twice. Both
+        # give the booking deadline as a date.
         for pattern in ADDED, "1月14日 周四 17:00 前预约", CAUTION:
             self.assertEqual(len(re.findall(pattern, poster)), 2, poster)
         ticket = self.ask(phone, {**form.hidden(), "f.seats": 1}).ticket_path()

@@ -21,7 +21,8 @@ UPRIGHT, WIDE, SMALL = (1080, 1920), (1280, 800), (1024, 600)
 
 class FirstVisit(StationTest):
     def rehearse(self, steps):
-        """Returns the nodes to tap, with those that turn pages. A step is a pattern of ids."""
+        """Goes through `steps`, glob patterns for control ids, without submitting. Returns the
+        nodes to tap, including the buttons that turn pages."""
         nodes, tree = [], self.kiosk.settled()
         for step in steps:
             while not (ids := fnmatch.filter(tree.ids(""), step)):
@@ -41,7 +42,8 @@ class FirstVisit(StationTest):
                 time.sleep(PACE_S)
 
     def do(self, way, most, view, programme):
-        """Returns the ticket's number."""
+        """Performs the steps in `way` at the kiosk, in at most `most` taps apart from typed digits,
+        and submits the form. Returns the ticket's number."""
         steps = [step for word in way.split()
                  for step in (["key." + digit for digit in word] if word.isdigit() else [word])]
         nodes = self.rehearse([*steps, "submit"])

@@ -15,10 +15,12 @@ from system.upgrade.users import expect, read_form, submit, text
 
 PAGES_MAX, KINDS_MAX = 25, 15
 EDITOR = 'id="editor"'
-# These need facts about two objects: an event and its broadcast.
+# Programmes that cannot be set up with a single editor form, because they need details of two
+# objects: an event and its broadcast.
 OF_SEVERAL = {"services.live-room"}
 REST = '<details class="fold the-rest"'
-# Every page that the menus of release 0.8 led to at a new centre, except for those of the figures.
+# Every staff page that the menus of release 0.8 led to at a new community centre, except for the
+# statistics pages.
 FORMER_PAGES = """/requests /guests /ledger/corrections /tell /shelf /ledger/cards /ledger/alarm
     /ledger/response /ledger/messages /alarm_chain /ledger/people /ledger/people/needs /rights
     /ledger/care /sessions /content/series /content /studio /errands /content/notice /content/look
@@ -72,7 +74,8 @@ class MenuTest(test_programmes.StationTest):
 
 class Menus(MenuTest):
     def list_pages(self):
-        """Follows the side menu, the tabs, the member's own menu and the list of all pages."""
+        """Returns the labels, by path, of the staff pages that are linked from the side menu, the
+        tabs, the user's own menu and the list of all pages."""
         more = self.read("/more")
         side = re.sub(r"<li [^>]* hidden>.*", "", cut(more, '<nav class="side"', "</nav>"))
         pages = read_links(side + cut(more, "<main", "</main>").split(REST)[0])
@@ -200,7 +203,8 @@ class Forms(MenuTest):
         self.assertEqual(self.find("series", "老年食堂")["closes_minutes"], (8 + 11) * 60 + 30)
 
     def fill_blanks(self, form):
-        """Answers what a ready-made form asks of the station. The form must insist on that."""
+        """Returns values for the fields that a ready-made programme's form leaves for the station
+        to fill in. They are found by the errors that checking the form reports."""
         checked = submit(self.client, form, EDITOR, {"do": "check"})
         asked = re.findall(r'id="error-([^"]*)"', text(checked))
         answers = {"when": "每周四上午", "cost": "5 元", "repeat.from": "1月18日",
@@ -214,7 +218,8 @@ class Forms(MenuTest):
         return typed
 
     def test_each_ready_made_thing_opens_as_its_form(self):
-        """An event, a service or a form opens as the editor's form, and the rest lists names."""
+        """A ready-made event, service or request form opens as a filled-in form of the content
+        editor. Other programmes only list the names of what they add."""
         links = {link for group in self.open("content").links if "group=" in group
                  for link in self.client.get(group).links if "/programmes/form/" in link}
         keys = sorted(re.search(r"/form/([^?]*)", link)[1] for link in links)
@@ -228,7 +233,8 @@ class Forms(MenuTest):
                     continue
                 self.assertTrue(EDITOR in text(form), "no filled form")
                 review = self.send(form, self.fill_blanks(form))
-                if EDITOR in text(review):  # A warning stops the form once.
+                # A warning sends the form back once, so it is submitted again.
+                if EDITOR in text(review):
                     self.assertFalse('id="problems"' in text(review), read_words(
                         cut(text(review), 'class="error"', "</p>")))
                     review = self.send(review, {})

@@ -1,5 +1,6 @@
-"""A merged work order keeps its label, its deadline and its own reply sheet, and a caller's
-confidence is kept. The same centre shows what a facility says on a closed day."""
+"""A work order from an office keeps its label, its deadline and its own reply sheet when it is
+merged, and a caller who asked for confidentiality keeps it. The same station is used to test what a
+facility's page says on a closed day."""
 
 import re
 
@@ -55,7 +56,8 @@ class Merged(test_work_orders.Centre):
         self.assertNotIn("低保", ticked)
 
     def test_each_order_has_its_own_deadline(self):
-        """Two groups, of which one is led by its earlier order and one by its later order."""
+        """Merges two pairs of work orders. One pair is merged into its order with the earlier
+        deadline, and the other into that with the later one."""
         tickets = {number: self.note(self.zhao, "井盖松了", {**order(number, day), "take": "1"})
                    for number, day in (("SOON1", "1月13日"), ("LATER1", "1月20日"),
                                        ("SOON2", "1月13日"), ("LATER2", "1月20日"))}

@@ -1,5 +1,5 @@
-"""Estates and streets that were typed as one line each serve the kiosk, the desk and the register.
-"""
+"""Tests that estates and streets that were typed into the wizard as one line each work at the
+kiosk, on the staff pages and in the residents' register."""
 
 import pathlib
 
@@ -76,7 +76,9 @@ class Nearby(test_programmes.StationTest):
         said = self.hub.ctl("import", str(table), "--station", self.own.id, "--lang", "zh",
                             "--dry-run")
         self.assertRegex(said, "(?s)3 号楼 2单元1501.*4 号楼 302")
-        self.assertNotRegex(said, "B[23]")  # A remark would name its cell.
+        # The import must have no complaint about these rows. Any would name their spreadsheet cell,
+        # B2 or B3.
+        self.assertNotRegex(said, "B[23]")
         expect(submit(self.client, self.open(f"ledger/people/new/{estate}/3"), "f.unit",
                       {"f.name": "张伟", "f.unit": "11", "f.room": "602", "part": "people.save"}),
                "11单元602")
@@ -91,7 +93,8 @@ class InBrowser(PageTest):
         browser.open(f"{self.page}/counter/ledger/people/new/{station.id}-estate-1/3")
         browser.wait("location.search.includes('tab=')")
         browser.value("document.querySelector('#field-building').focus()")
-        # The hub's answer to a form waits until the test lets it through.
+        # Wraps fetch, so that the hub's response to a form is held back until the test calls
+        # letThrough.
         browser.run("const ask = fetch, gate = new Promise(open => { window.letThrough = open; });"
                     "window.fetch = async (...words) => { const answer = await ask(...words);"
                     " if (answer.redirected) { window.isHeld = true; await gate; }"

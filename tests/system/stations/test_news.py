@@ -1,4 +1,5 @@
-"""News at a centre without texts: the resident's phone in a real browser, and the staff's list."""
+"""Tests how residents learn of changes at a centre that sends no text messages: on the phone in a
+real browser, and through the staff's list of people to call."""
 
 import dataclasses
 import html
@@ -25,13 +26,15 @@ class NewsTest(StageTest):
         self.hub.stop()
         self.hub.options, self.hub.public_url = ["--phones", "on"], "https://yizhan.example"
         self.hub.start()
-        self.kiosk = self.own.start_kiosk()  # Without one, phones can report nothing.
+        # A station's phone forms open only once it has an enrolled kiosk.
+        self.kiosk = self.own.start_kiosk()
         self.kiosk.stop()
         self.manager.sign_in(self.own.manager)
         self.phone, self.numbers = Client(self.hub.port), iter(range(13800370001, 13800379999))
 
     def send_form(self, path, **typed):
-        """Gives each question its first answer, and returns NUMBER.TOKEN."""
+        """Submits the phone form at `path`, with the first option for each question that `typed`
+        lacks. Returns the new ticket's NUMBER.TOKEN."""
         form, = (form for form in self.phone.get(path).forms if "f.consent" in form.fields)
         values = {"phone": next(self.numbers), "f.name": "王", "f.consent": 1, **typed}
         has_places = any(any(offered) for name, offered in form.fields.items() if ".at" in name)
@@ -54,7 +57,8 @@ class NewsTest(StageTest):
         self.assertIn(words, page.body.decode())
 
     def list_untold(self):
-        """Returns the tickets on the list, once a working day has passed."""
+        """Advances the clock by a day, and returns the tickets on the staff's list of residents to
+        phone."""
         self.stage.clocks.pass_s(24 * 3600 + 60)
         self.manager.sign_in(self.own.manager)
         return re.findall(r'data-ticket="(\w+)"', self.manager.get("/counter/tell").body.decode())
@@ -73,7 +77,7 @@ class PhoneTest(NewsTest):
             browser.touch("touchEnd")
 
         def touch_box():
-            """She begins to answer, and sends nothing."""
+            """The resident clicks into the text box for a reply to staff, and sends nothing."""
             browser.value("document.querySelector('textarea').closest('details')?.setAttribute("
                           "'open', '')")
             browser.click("textarea")
@@ -146,7 +150,8 @@ class ListTest(NewsTest):
         return client.submit(form, {**form.shown, **typed})
 
     def ring(self, client, result):
-        """Records the result for the list's only call."""
+        """Records `result` as the outcome of the only call on the staff's list of residents to
+        phone."""
         page = client.get("/counter/tell")
         if any(form.action == "/counter/open" for form in page.forms):
             page = self.press(client, page, lambda form: form.action == "/counter/open")
@@ -207,7 +212,7 @@ class ListTest(NewsTest):
         wait_until(lambda: not self.has_news(link), "the kiosk's confirmation")
 
     def look(self, *paths):
-        """Takes pictures of the manager's pages, if they are asked for."""
+        """Takes screenshots of these staff pages, if YIZHAN_SHOTS names a folder for them."""
         folder = os.environ.get("YIZHAN_SHOTS")
         for language, size in (("en", (390, 844)), ("zh", (1366, 768))) if folder else ():
             browser = Browser(size, os.path.join(self.stage.folder, "chromium.log"))
@@ -265,7 +270,8 @@ class ListTest(NewsTest):
         greeter.sign_in(self.hub.ctl("staff", "add", "--id", "li", "--name", "李姐", "--role",
                                      "greeter", "--station", self.own.id))
         self.assertNotIn(b"data-ticket", greeter.get("/counter/tell").body)
-        # She could put it on a card of her own, which names the form and shows its progress.
+        # The desk worker (greeter) must not be able to link the complaint to a resident's card. It
+        # could be her own card, with which she could see the kind of request and its progress.
         for link in praise, complaint:
             page = greeter.get("/counter/ledger/card_link/" + link[:10])
             self.assertEqual(b'value="card_link.save"' in page.body, link == praise)

@@ -1,4 +1,5 @@
-"""A station of the wizard promises only what its manager chose, and answers a plain question."""
+"""Tests that a station made by the wizard promises only what its manager chose, and that its search
+answers a plain question."""
 
 import re
 import unittest

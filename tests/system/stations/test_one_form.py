@@ -1,4 +1,5 @@
-"""One form makes a ready-made programme ready, and the pages around it say what follows."""
+"""Tests that a manager sets up a ready-made programme with a single form, and that the staff pages
+then say what happens next."""
 
 import re
 
@@ -16,7 +17,8 @@ class OneForm(test_programmes.StationTest):
         return submit(self.client, page, 'class="adopt"')
 
     def read_haircut(self):
-        """Returns the names of its service, event and tile, and its places."""
+        """Returns the set of names that the haircut programme's service, event and tile have, and
+        the event's number of places."""
         objects, own = self.read_objects(), self.own.id
         event = objects[f"series/{own}-haircut-day"]
         tile, = (one for one in objects[f"menu/{own}-resident"]["items"]
@@ -137,7 +139,7 @@ class OneForm(test_programmes.StationTest):
         dates = self.kiosk.wait(lambda tree: "还有 40 位" in tree.text(), "the places").text()
         self.assertRegex(dates, r"1月13日[^\n]*截止")
         self.assertRegex(dates, r"1月14日[^\n]*还有 40 位")
-        # Staff may pass the deadline.
+        # Staff may book after the deadline.
         submit(self.client, self.open("new/book/" + canteen), "f.session",
                {**order, "f.name": "王芳"})
         self.assertRegex(text(self.open("participants/" + session)), r"(?s)4\D{1,8}40.*李梅.*王芳")

@@ -1,4 +1,5 @@
-"""A manager changes her station's own details, and adds a hand-out with one for each person."""
+"""A manager changes her station's own details, and adds a supply of which each person may take
+one."""
 
 import ending
 import stations

@@ -20,9 +20,10 @@ from system.upgrade.users import expect, read_form, submit, text
 
 FORM = 'id="editor"'
 DAY_S = 24 * 3600
-# Today is Tuesday 12 January 2027.
+# Relative dates as a manager types them, and the dates that they must become. The test's day is
+# Tuesday 12 January 2027.
 DATES = {"明天": "1月13日", "今明两天": "1月12日和1月13日", "下周三": "1月20日", "这个星期天": "1月17日"}
-# Her spellings of each detail, and what they must become.
+# The manager's spellings of each station detail, and what they must become when the detail changes.
 DETAILS = {"0751-8123456": "13812345620", "07518123456": "13812345620", "8123456": "13812345620",
            "139 0000 1111": "13700002222", "建设路66号": "新华路 5 号", "08:30至17:30": "9:00–18:00",
            "(0751)8123456": "13812345620", "０７５１－８１２３４５６": "13812345620",
@@ -137,7 +138,8 @@ class Details(OwnTest):
                        **{"f." + key: value for key, value in typed.items()}})
 
     def list_reviews(self):
-        """Changes each detail of the station, and yields the review before it is published."""
+        """Changes the station's phone number and address, and then its hours and night phone.
+        Yields the review page of each change before it is published."""
         yield self.send(self.open("content/station/edit/" + self.own.id), "publish",
                         phone="13812345620", address="新华路 5 号")
         page = self.open("hours")

@@ -21,12 +21,14 @@ class PhonesTest(StageTest):
         return page
 
     def find_form(self, kind):
-        """The wizard adds the station to the ids of its own forms."""
+        """Returns the path of the station's phone form whose id contains `kind`. The id is searched
+        for, because the wizard adds the station's id to it."""
         forms = self.get("/R/" + self.own.id).body.decode()
         return re.search(f'/R/{self.own.id}/[\\w-]*{kind}[\\w-]*', forms)[0]
 
     def file(self, kind, place, answers):
-        """An empty answer stands for the first estate. Returns the request's row."""
+        """Submits the phone form of this kind, with the first estate in place of each empty value
+        in `answers`. Returns the new request's database row."""
         path = self.find_form(kind) + "?lang=en"
         form, = self.get(path).forms
         estate = next(one for one in form.fields[place + ".at"] if one)

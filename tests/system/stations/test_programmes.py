@@ -20,7 +20,7 @@ from pages import SIZES, PageTest
 from system.upgrade.updating import Manager, read_content
 from system.upgrade.users import expect, submit, text
 
-APPOINTMENTS = "requests.appointment"  # The legal advice cannot do without it.
+APPOINTMENTS = "requests.appointment"  # The programme for legal advice depends on this one.
 FACTS = {"series.choir": {"days": "wed", "hours": "10:30-11:30", "where": "东屋"}}
 
 
@@ -82,7 +82,8 @@ class StationTest(MemberTest):
         self.kiosk.wait(lambda tree: tree.ids("menu.") == tiles, f"the tiles {tiles}")
 
     def upgrade_hub(self):
-        """The next release renames one tile of every home screen."""
+        """Restarts the hub as a simulated next release, whose example content renames one tile of
+        every home screen."""
         programs = next_release.NextReleaseTest.make_release(self)
         self.hub.stop()
         with mock.patch.object(stage, "BIN", programs):
@@ -104,7 +105,9 @@ class StationTest(MemberTest):
         return edited
 
     def check_tiles(self, answers, added, stopped):
-        """`stopped` are all programmes behind the tiles for loans and supplies."""
+        """Checks that a manager's edits to the home screen's tiles survive content updates, and the
+        stopping of programmes. `stopped` lists all programmes behind the tiles for loans and
+        supplies."""
         self.begin(answers)
         for key in (*added, "series.choir"):
             self.start(key, {f"f.{key}.{name}": fact for name, fact in FACTS.get(key, {}).items()})
@@ -167,7 +170,8 @@ class Growing(StationTest):
     def test_later_decisions_outlast_a_last_day(self):
         self.begin(stations.CENTRE)
         paused, tried, kept = "lendables.umbrellas", "services.lend-a-hand", "series.micro-class"
-        sharing = "lendables.pumps"  # It shares the tile for loans, and returns with it.
+        # This programme shares the tile for loans, and returns with it.
+        sharing = "lendables.pumps"
         self.start(sharing)
         menu = f"menu/{self.own.id}-resident"
         tiles = self.read_objects()[menu]
@@ -264,7 +268,9 @@ class Returning(StationTest):
         form = self.open(f"content/series/edit/{self.own.id}-micro-class")
         page = submit(self.client, form, 'id="editor"',
                       {"f.room": self.own.id + "-meeting", "do": "publish"})
-        if 'data-part="publish"' not in text(page):  # The form has warned of the other place.
+        # The form has come back with a warning that the class names another location than the room,
+        # so it is sent again.
+        if 'data-part="publish"' not in text(page):
             page = submit(self.client, page, 'id="editor"', {"do": "publish"})
         self.manager.publish(page)
         self.book("law-thursday")
@@ -454,7 +460,8 @@ class OpenWork(StationTest):
         self.assertEqual(self.hub.report("booking")[0]["state"], before["booking"][0]["state"])
         self.assertNotIn("约了的居民要通知", text(expect(self.open("content"), "榕树厅")))
 
-        # Another hub restarts it from the exported files alone.
+        # A second hub, loaded only with the exported files, must be able to restart the stopped
+        # programme with the same result.
         wanted, other = self.read_objects(), stations.start_empty_hub(self.stage)
         other.hub.ctl("load", folder)
         self.hub = other.hub

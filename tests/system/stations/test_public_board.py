@@ -36,7 +36,8 @@ class Board(test_programmes.StationTest, PageTest):
         self.kiosk = self.own.start_kiosk()
 
     def post_from_a_phone(self):
-        """Chooses ten files, of which nine fit, and leaves the first out."""
+        """Posts a notice from a phone-sized browser. It chooses ten picture files, of which nine
+        fit, and leaves the first out."""
         browser, files = self.open_browser(), []
         PageTest.sign_in(self, browser, self.own)
         browser.ask("Emulation.setDeviceMetricsOverride", width=390, height=844,
@@ -71,7 +72,8 @@ class Board(test_programmes.StationTest, PageTest):
         return browser
 
     def list_pictures(self):
-        """Returns the addresses that give a picture to a phone, of all that it may know."""
+        """Tries every URL at which a phone might get one of the notice's pictures, and returns
+        those that give a JPEG."""
         known = [f"{self.own_page}/{number}" for number in (0, 1, 8, 9, self.hashes[0])]
         known += [f"{self.home}/picture/{self.hashes[0]}", "/counter/picture/" + self.hashes[0]]
         return [one for one in known

@@ -23,14 +23,17 @@ from system.upgrade.updating import Manager
 from system.upgrade.users import call_api, expect, submit, text
 
 DASH, MONTH = "—", "2027-01"
-# These rows are 0 only where something could have been recorded, and a rate needs a denominator.
+# The report's rows that show a dash instead of 0 at a new station. A count is 0 only where
+# something could have been recorded, and a rate needs a denominator.
 PEOPLE = ("家庭户", "居民", "60 岁及以上", "困难群众", "上门探访")
 UNKNOWN = (*PEOPLE, "按时办好率", "满意率", "发放宣传资料", "来访人次", "志愿服务时长")
 SERVICES = ("骑手签到", "参加人次", "受理事项", "借用物品", "领取物资")
-WAYS = ("kiosk", "phone", "desk")  # in the order of the page of use
+# The ways to file a request or booking, in the order in which the usage page lists their shares.
+WAYS = ("kiosk", "phone", "desk")
 UNITS = {"人", "户", "件", "份", "场", "人次", "小时", "%"}
 CONTACT = " 13800376021 contact.agree submit"
-HAIRCUT = {"days": "tue", "hours": "10:30-12:00", "where": "大厅"}  # Its check-in is open.
+# At the test's time, check-in for this session is open.
+HAIRCUT = {"days": "tue", "hours": "10:30-12:00", "where": "大厅"}
 MISSING = r"1号机从1月12日10:\d\d起没连上.*1月12日至1月14日"
 
 
@@ -100,7 +103,8 @@ class Report(StationTest):
         return read_numbers(table), plain(text(page))
 
     def check_everything(self, missing=None):
-        """`missing` is what each of the three must say about a silent kiosk."""
+        """Compares the report's page, its Excel file and its PDF with the expected counts.
+        `missing` is a pattern for what each must say about a kiosk that has not synced."""
         numbers, page = self.check_page("the page")
         book = self.download(self.client, "xlsx")
         sheets = [[list(map(show, row)) for row in printed.xlsx_rows(book, n)] for n in range(1, 5)]
@@ -127,7 +131,9 @@ class Report(StationTest):
                           for way in WAYS if total], where)
 
     def did(self, act, *names, n=1, way=None):
-        """`way` is given for a request or a booking that has a share on the page of use."""
+        """Adds `n` to the expected count of each report row in `names`, and checks the pages. `act`
+        describes the action for error messages. `way`, one of WAYS, is given for a request or a
+        booking, which counts towards that way's share on the usage page."""
         self.acts.update(dict.fromkeys(names, n))
         self.ways.update([way] if way else [])
         self.check_page(act)
@@ -136,7 +142,9 @@ class Report(StationTest):
     # ---- the ways in ----
 
     def touch(self, way):
-        """A word is a pattern of ids or a number to type. One that ends in ? may be missing."""
+        """Performs the space-separated steps in `way`. A word of digits is typed on the keypad, and
+        any other word is a glob pattern for the id of a control to tap. A control whose pattern
+        ends in ? may be missing."""
         tree = self.kiosk.settled()
         for word in way.split():
             for step in ["key." + digit for digit in word] if word.isdigit() else [word]:
@@ -159,7 +167,8 @@ class Report(StationTest):
 
     def send_from_phone(self, path, typed):
         phone = Client(self.hub.port)
-        phone.follow = lambda page: page  # It would be led to the public address.
+        # Redirects are not followed, because they lead to the hub's public address.
+        phone.follow = lambda page: page
         sent = submit(phone, phone.get(path), 'name="nonce"', {**typed, "f.consent": "1"}, path)
         self.assertEqual(sent.status, 303, plain(text(sent)))
 
@@ -202,7 +211,8 @@ class Report(StationTest):
         self.did("a loan at the desk", "借用物品")
 
     def hand_out_by_each_way(self):
-        """A visitor gets two heat packs, which are one share and one service."""
+        """Hands out heat packs at the kiosk and at the desk. A visitor gets two packs, which count
+        as one portion and one service."""
         self.start("supplies.heat-packs")
         self.kiosk.wait_revision()
         self.at_kiosk("menu.supplies item.*heat-packs? submit 13800376022 contact.agree? submit?")
@@ -264,7 +274,8 @@ class Report(StationTest):
         self.did("a visit noted at the kiosk", "上门探访")
 
     def volunteer_by_each_way(self):
-        """Hours can be noted only once the station has a team, and until then they are unknown."""
+        """Records volunteers' hours at the desk and at the kiosk. That is possible only once the
+        station has a volunteer team, and until then the report shows the hours as unknown."""
         self.start("teams.nursing-group")
         self.kiosk.wait_revision()
         self.known["志愿服务时长"] = "0"
@@ -280,7 +291,8 @@ class Report(StationTest):
         self.did("hours noted at the kiosk", "志愿服务时长", n=3)
 
     def fall_silent(self, way, *names):
-        """The kiosk takes one more act while the hub is away, and is then off for two days."""
+        """The kiosk records one more action while the hub is stopped, and is then off for two
+        days."""
         self.hub.stop()
         self.touch(way + " nav.end?")
         self.kiosk.stop()
@@ -295,7 +307,8 @@ class Report(StationTest):
         self.check_everything()
 
     def count_rate(self):
-        """One request was completed in time, and the others may have fallen due since."""
+        """Returns the expected percentage of requests completed on time. One request was, and each
+        open one that has fallen due since counts as late."""
         now = self.stage.clocks.now().isoformat()
         late = sum(row["state"] in ("filed", "taken") and row["due_at"] < now
                    for row in self.hub.report("request"))
@@ -347,14 +360,16 @@ class Report(StationTest):
         self.assertEqual(own[0][2:], ["桥头驿站"])
         centre = read_numbers(shared, shared[0].index("北区社区驿站") - 3)
         total = read_numbers(shared)
-        # The service point has no register, so nobody knows the street's households.
+        # One of the stations has no register of residents, so the total of households for all
+        # stations is unknown, and shown as a dash.
         self.assertEqual([(one["受理事项"], one["家庭户"]) for one in (centre, total)],
                          [("1", "1"), ("1", DASH)])
         book = pathlib.Path(self.stage.folder, "street.xlsx")
         book.write_bytes(director.get(next(link for link in page.links if ".xlsx" in link)).body)
         self.assertIn(total, [read_numbers([list(map(show, row)) for row in
                                             printed.xlsx_rows(book, n)]) for n in (1, 2)])
-        # A period is a link, so the menu cannot name another one than the numbers.
+        # The report's period is chosen by links. A drop-down could show a different period from the
+        # one that the figures are for.
         self.assertNotIn("<select", text(page))
         december = director.get(next(link for link in page.links if "period=2026-12" in link
                                      and "2026-12-" not in link))
@@ -365,7 +380,8 @@ class Report(StationTest):
         self.begin(stations.REST_STOP)
         self.kiosk.stop()
         self.stage.clocks.pass_s(2 * 86400)
-        other = self.own.start_kiosk()  # It is retired while in contact, so nothing is missing.
+        # This kiosk is retired while it is in contact with the hub, so none of its data is missing.
+        other = self.own.start_kiosk()
         for number in 1, 2:
             self.hub.ctl("retire", f"{self.own.id}-{number}")
         other.stop()

@@ -11,7 +11,8 @@ from stage import ROOT, StageTest
 from system.stations.search_results import FIRST_FEW, Searcher
 
 ERRANDS = yaml.safe_load(pathlib.Path(ROOT, "assets/setup/errands.yaml").read_bytes())["pages"]
-# The only services and forms that have to do with an errand.
+# For each entry of the errand guide, the only services and forms that a search for it may also
+# find.
 HANDLERS = {"legal-aid": {"service/law-advice"}, "unpaid-wages": {"service/law-advice"}}
 
 
@@ -20,7 +21,8 @@ def is_form(name):
 
 
 def find_example(name):
-    """The id of a station's own version of a shared form ends in a hash."""
+    """Returns the id without its kind, and without the hash that ends the id of a station's own
+    version of a shared form."""
     return re.sub(r".*/|-[0-9a-f]{12}$", "", name)
 
 

@@ -62,7 +62,8 @@ class SecondTest(MemberTest):
             name: words for name, words in values.items() if words is not None}})
 
     def open_review(self, **changes):
-        """Returns the last step, and its answers by their fields."""
+        """Runs the wizard for a copy of the first station up to its last step. Returns that page,
+        and the texts that it offers to rewrite, by field name."""
         page = self.step(self.client.get("/counter/setup"), **{
             "f." + name: words
             for name, words in {"kind": "like." + self.first, **SECOND, **changes}.items()})
@@ -92,7 +93,7 @@ class SecondTest(MemberTest):
                  for path, words in walk(one)
                  if re.fullmatch(r"(?![ -~]{,5}$).{3,}", str(words)) and
                  {"name", "area", "address", "phone", "night_phone", "steward_phone"} & set(path)}
-        # She rewrites each place, and each text that names something of the first station.
+        # The manager rewrites each place, and each text that names something of the first station.
         places = {words for one in before.values() for path, words in walk(one)
                   if "where" in path and "en" not in path and "stock" not in path and
                   ("card" not in path or "loaded" in one["card"])}
@@ -111,7 +112,8 @@ class SecondTest(MemberTest):
                      if SECTIONS[kind] not in RULES["own"] and "replaces" not in one]
             return {kind: kinds.count(kind) for kind in kinds}
         self.assertEqual(count(after), count(before))
-        # Without a night phone, she gets her own version of each form that promises plain hours.
+        # The second station may have more own versions of shared forms (`replaces`) than the first.
+        # It has no night phone, so it needs one of each form whose time limit runs round the clock.
         self.assertLessEqual({one.get("replaces") for one in before.values()},
                              {one.get("replaces") for one in after.values()})
         self.assertEqual([kind for kind, _ in after if SECTIONS[kind] in RULES["own"]], ["station"])
@@ -125,7 +127,9 @@ class SecondTest(MemberTest):
         faults = []
         for name, one in after.items():
             for path, words in walk(one):
-                # The example's English names, such as Water, are also everyday words.
+                # Texts that the shipped examples have too are not leaks. For the demo station, its
+                # own files count only for English, where names such as Water are also everyday
+                # words.
                 general = examples if self.first != "demo" or "en" in path else shipped
                 if isinstance(words, str) and words not in general and (
                         words.split(".")[0] in ids or any(old in words for old in names) or
@@ -224,7 +228,8 @@ class Review(SecondTest):
             ("page", "senior-card"): {"f.card.bring": "身份证，交给小王", "f.card.note": "从西侧楼梯上去"},
             ("service", "mediation"): {"f.line": "到北楼三层找老周"},
             ("series", "micro-class"): {"f.line": "张秀兰老师讲", "f.bring": "老年大学的学员证"},
-            # Only the place of the class gives this name away.
+            # The wizard can tell that this name belongs to the first station only because 榕树厅 is
+            # also the location of its class.
             ("request", "property"): {"f.name": "榕树厅报修"}}
         before = set(self.open_review()[1])
         self.assertEqual([name for name in before if name.startswith("f.errands.")], [])
@@ -249,7 +254,8 @@ class Review(SecondTest):
         self.assertNotIn(("service", second + "-law-advice"), self.read_objects(second))
 
     def test_each_place_is_shown_with_its_errands(self):
-        """The examples have these very words elsewhere."""
+        """The wizard must offer each errand's location for rewriting, although the example content
+        has the same words elsewhere."""
         places = {"甲登记": "服务台", "乙登记": "东门", "丙登记": "请问服务台",
                   **{f"第{n}种补贴": "二楼" for n in range(5)}}
         Guide(self.hub, self.client, self.first).load(
@@ -303,7 +309,8 @@ class Log(SecondTest):
         submit(self.client, review, 'data-part="publish"')
 
     def open_station(self, number):
-        """Every other one is a copy."""
+        """Creates the station with this number. One with an even number is a copy of the first
+        station, and the others are made from the wizard's examples."""
         name = f"第{number}驿站"
         if number % 2 == 0:
             return self.finish(self.open_review(name=name)[0])
@@ -327,7 +334,8 @@ class Log(SecondTest):
         self.assertLess(sizes[count] / count, 1.05 * sizes[3] / 3)
         self.hub.stop()
         self.assertIn("equal to the live tables", self.hub.ctl("rebuild"))
-        # Each load is told as its own changes, and the last one can be taken back.
+        # `yizhanctl revisions` describes each load of content by only its own changes, and the last
+        # load can be taken back.
         revision = str(json.loads(loads[-1])["revision"])
         self.assertEqual(set(re.findall(r"第\d+驿站", self.hub.ctl("revisions", revision))),
                          {f"第{count}驿站"})
@@ -344,7 +352,8 @@ class Example(SecondTest):
         self.client.sign_in(self.hub.ctl("setup", "--name", "刘阿姨", "--address", self.hub.url))
         _, before, _ = self.check_copy()
         self.assertGreater(len({kind for kind, _ in before}), 30)
-        # Whatever led to an offer goes with it, or the station would be refused.
+        # The third station copies no programmes. Everything that links to them must be left out
+        # too, or its content would be refused as invalid.
         page, _ = self.open_review(name="三号驿站")
         form, = (form for form in page.forms if ("move", "next") in form.buttons)
         third = self.finish(page, **{name: None for name in form.fields if ".take." in name})

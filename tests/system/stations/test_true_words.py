@@ -1,4 +1,5 @@
-"""What the editor tells a manager about her changes is true, complete, and said once."""
+"""Tests that what the content editor tells a manager about her changes is true, complete, and said
+once."""
 
 import json
 import re
@@ -48,7 +49,8 @@ class TrueWords(test_programmes.StationTest):
         home = self.open("studio")
         self.assertRegex(text(home), r'aria-current="\w+"[^>]*>改首页')
 
-        # Hiding a tile does not bring up the list of services.
+        # After a tile is hidden, the editor stays on the home screen's page instead of opening the
+        # list of services.
         home = submit(self.client, expect(home, "和别的格子重复"), 'data-part="hide.request"',
                       {"part": "hide.request"})
         expect(expect(home, "隐藏“留言”"), "和别的格子重复")
@@ -76,7 +78,7 @@ class TrueWords(test_programmes.StationTest):
         review = submit(self.client, review, f'data-part="{drop}"', {"part": drop})
         self.assertNotIn("请先洗头", text(expect(review, "本次改动")))
 
-        # A form that was not saved is named, until it is.
+        # The review names a form with unsaved changes until that form is saved.
         self.edit("station/edit/" + own, {"f.address": "幸福路18号", "do": "check"})
         review = self.edit(f"estate/edit/{own}-estate-1", {"f.name": "幸福家园"})
         self.assertEqual(text(expect(review, "还没存")).count("改为“幸福家园”"), 1)

@@ -1,4 +1,5 @@
-"""A manager of two stations is always in the one that she has chosen, whichever id sorts first."""
+"""Tests that the staff pages of a manager of two stations always show the one that she has chosen,
+whichever id sorts first."""
 
 import dataclasses
 import html
@@ -12,7 +13,7 @@ from plain_client import Client
 from system.upgrade.users import expect, submit, text
 
 LINKS_MAX = 400
-# These list the records of both stations, or are not about a station.
+# Matches the staff pages that list the records of both stations, or are not about a station.
 OF_BOTH = re.compile(r"/counter/?(\?|$)|/counter/(requests|figures|guide|setup|admin/enrol)")
 # The forms that the navigation's pages do not link to at a new station.
 FORMS = ("/new", "/new/book", "/search", "/link", "/my_month", "/poster", "/studio",
@@ -20,7 +21,7 @@ FORMS = ("/new", "/new/book", "/search", "/link", "/my_month", "/poster", "/stud
 
 
 def read_station(page):
-    """Returns the name at the top left."""
+    """Returns the name of the current station, from the station menu at the page's top left."""
     names = set(re.findall(r'class="menu stations[^>]*><summary><b>(.*?)</b>', text(page)))
     assert len(names) == 1, text(page)
     return html.unescape(names.pop())
@@ -38,7 +39,8 @@ class TwoStations(MemberTest):
         self.names = {self.centre: stations.CENTRE.station["name"], self.stop: rest_stops_name}
 
     def sign_in_again(self):
-        """Only the cookie with the station is kept."""
+        """Signs the manager in with a new client, which keeps only the cookie that names her chosen
+        station."""
         kept = self.client.cookies.get("yizhan_station")
         self.client = Client(self.hub.port)
         self.client.sign_in(self.own.manager)
@@ -53,7 +55,8 @@ class TwoStations(MemberTest):
         return self.client.get(link)
 
     def open_hours(self, station):
-        """Switching leads from the weekly hours to the other station's calendar."""
+        """Switches to `station` from the page of weekly hours, and returns its page of hours. The
+        switch itself leads to the station's calendar, so one more link is followed."""
         links = self.switch(station, "/counter/hours").links
         return self.client.get(next(one for one in links if one.startswith("/counter/hours")))
 
@@ -73,7 +76,8 @@ class TwoStations(MemberTest):
         return [one for one in page.links if other not in one and "lang=" not in one]
 
     def check_all_pages(self, station):
-        """Opens each kind of link once, without the station that its address may name."""
+        """Switches to `station`, and checks that every staff page stays in it. Each kind of link is
+        opened once, without its query, which may name a station."""
         self.assertEqual(read_station(self.switch(station)), self.names[station])
         self.mixed = []
         waiting, seen = ["/counter/more", *("/counter" + one for one in FORMS)], set()
@@ -88,7 +92,8 @@ class TwoStations(MemberTest):
         self.assertEqual((waiting, self.mixed), ([], []))
 
     def check_two_tabs(self):
-        """She opens a form at the centre, and switches in another tab before she sends it."""
+        """The manager opens a form at the centre, and switches stations in another tab before she
+        sends it."""
         self.switch(self.centre)
         review = self.client.get(next(one for one in self.client.get(
             "/counter/ledger/closures").links if "/closures/away/1" in one))

@@ -1,5 +1,6 @@
-"""After a restore with a gap, a manager whose account nobody has confirmed yet still answers alarms
-and care alerts. She reads the door and phones of what she takes, and nothing about anybody else."""
+"""After a restore that lost some data, a manager whose account has not been confirmed again can
+still respond to alarms and care alerts. She can read the address and phone numbers for those that
+she takes charge of, and nothing about anybody else."""
 
 import glob
 import os
@@ -17,7 +18,8 @@ from system.upgrade.users import expect, submit, text
 
 LEDGER = "/counter/ledger/"
 WITHHELD = "账号确认以前"
-# The name, the room, and the phones of the resident and of the family.
+# For each resident: the name, the flat number, and the phone numbers of the resident and of the
+# family.
 ELDERS = {"alert": ("臧佩瑶", "701", "13700000101", "13700000102"),
           "alarm": ("郗蕙芷", "802", "13700000201", "13700000202"),
           "calm": ("訾韫珂", "903", "13700000301", "13700000302")}
@@ -47,7 +49,8 @@ class Unconfirmed(StationTest):
 
     def cry_from_a_phone(self):
         phone, path = Client(self.hub.port), f"/R/{self.own.id}/message"
-        phone.follow = lambda page: page  # It would be led to the public address.
+        # Redirects are not followed, because they lead to the hub's public address.
+        phone.follow = lambda page: page
         sent = submit(phone, phone.get(path), 'name="f.a.words"',
                       {"f.a.words": CRY[0], "phone": CRY[1], "f.consent": "1"}, path)
         self.assertEqual(sent.status, 303)
@@ -67,7 +70,8 @@ class Unconfirmed(StationTest):
         self.hub.ctl("backup", backup)
         self.kiosk.stop()
         self.hub.stop()
-        self.stage.clocks.pass_s(32 * 3600)  # The next day's call is missed, which is an alert.
+        # 32 hours pass, so that the next day's care call is missed, which raises an alert.
+        self.stage.clocks.pass_s(32 * 3600)
         for lost in glob.glob(self.hub.db + "-*") + [self.hub.db, self.hub.db + ".journal"]:
             os.remove(lost)
         self.hub.ctl("restore", backup)
@@ -77,7 +81,8 @@ class Unconfirmed(StationTest):
         self.client.sign_in(self.own.manager)
 
     def crawl(self):
-        """Returns the secrets on all pages to which she is led, and on those of every record."""
+        """Returns the personal details found on all pages that link from the manager's start page,
+        and on the page of every record."""
         paths = ["/counter", "/counter/alerts", "/counter/pulse"]
         paths += ["/counter/matter/" + row["ticket"] + end for end in ("", "/done", "/merge")
                   for row in self.hub.rows("SELECT ticket FROM request")]

@@ -15,28 +15,32 @@ import unittest
 
 import stations
 
-from clocks import BEIJING  # stations has put their folder on the path
+from clocks import BEIJING  # Importing `stations` has put these modules' folder on the search path.
 from stage import BIN, ROOT, StageTest
 
 PAGES_MAX = 400
 EXAMPLE_WORDS = ("梧桐", "临河", "示范街道", "暖新", "000-0", "二楼", "一楼大厅", "多功能厅", "消防志愿队",
                  "应急队", "银发管家", "小哥休息区", "Wutong", "Linhe", "Riverside")
-# A weekday that is not part of a date, as in "每周四" or "约周四的律师".
+# Matches a weekday that is not part of a date, as in "每周四" or "约周四的律师".
 RHYTHM = re.compile(r"每周[一二三四五六日]|周[一二三四五六日](?:的|见|上门|、周)")
 PLAIN_HOURS = re.compile(r"(?<!时间 )(?<!白天 )(?<!\d)\d+ (?:小时|分钟)内?(?:有人|到(?! |派出所)|回话|上门|处理|联系|先)")
-# These are not about one station now: the guide, the wizard, the search's words, the editor's empty
-# forms, and the page of hours, which quotes what the kiosk says at other times.
+# Matches the staff pages that are not checked, because they do not describe one station as it is
+# now: the guide, the wizard, the search vocabulary, the editor's empty forms, and the page of
+# hours, which quotes what the kiosk says at other times.
 GENERAL_PAGES = re.compile(
     r"lang=|/counter/(guide|setup|hours|content/subject|content/\w+/new)|\.(xlsx|pdf|csv)")
-# Lists of choices, a field's sample answer, and the forms of other stations.
+# Matches text on a staff page that makes no statement about this station: lists of choices, a
+# field's sample answer, and the forms of other stations.
 NOT_IN_FORCE = re.compile(r'<select.*?</select>|比如“.*?”|本站不收.*?</li>', re.DOTALL)
 TEXT_PAGE_BYTES = 400  # A page without controls must have this much to read.
-# A tile's screen must have one of these controls. Its tabs and its navigation do not count.
+# The screen that a tile opens must have a control whose id begins with one of these. Its tabs and
+# its navigation do not count.
 OFFERS = ("seen.", "item.", "topic.", "session.", "amenity.", "ask.", "tickets.")
 
 
 def list_example_words():
-    """Adds the names of the example's grids, estates, roads and people."""
+    """Returns EXAMPLE_WORDS together with the names of the example station's areas, estates, roads
+    and people."""
     words = set(EXAMPLE_WORDS)
     for name in ("grids", "places", "staff"):
         text = pathlib.Path(ROOT, "kiosk-config/demo", name + ".yaml").read_text("utf-8")

@@ -1,5 +1,5 @@
-"""Clerks with ordinary accounts handle requests at a new centre: orders from outside, a colleague's
-notes, visits, merging, and a closing by mistake."""
+"""Staff with ordinary accounts handle requests at a new community centre: work orders from
+government offices, a colleague's notes, home visits, merging, and a closing by mistake."""
 
 import collections
 import concurrent.futures
@@ -111,7 +111,7 @@ class Centre(test_programmes.StationTest):
         return printed.xlsx_rows(path)
 
     def tearDown(self):
-        self.hub.ctl("rebuild")  # It fails if the ops give other tables.
+        self.hub.ctl("rebuild")  # The rebuild fails if replaying the ops gives different tables.
         super().tearDown()
 
 
@@ -230,7 +230,8 @@ class Orders(Centre):
                          [True, True, False, False])
 
     def test_the_report_equals_a_recount(self):
-        """Each order has a random source, deadline and ending. The recount reads no database."""
+        """Compares the report on work orders with counts that the test makes without reading the
+        database. Each order has a random source, deadline and outcome."""
         chance, plans = random.Random(1), []
         for number in range(16):
             source, due = chance.choice(list(SOURCES)), chance.choice((None, 13, 15, 19, 28))
@@ -434,7 +435,8 @@ class Desk(Centre):
         link = re.search(r"(?i)http\S+", message)[0]
         self.assertIn("报修", text(Client(self.hub.port).get("/" + link.split("/", 3)[3])))
 
-        # A late request must not become one that is in time by getting a deadline.
+        # Once the request is late, its page must not offer to make it a work order, because that
+        # order's deadline could make it count as on time.
         self.go_to(at(20, 10))
         self.assertNotIn("f.order.number", text(self.page(self.zhao, ticket, "/order")))
 

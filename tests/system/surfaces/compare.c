@@ -35,17 +35,20 @@ static const char *const names[SURFACES] = {"the kiosk", "the offline kiosk", "t
 constexpr int MARKERS_MAX = 400;
 constexpr int PATHS_MAX = 1500;
 constexpr int WORDS = 12;
-/* days */
+/* Days of the test, counted from its first: when the planned texts begin and end, when searches are
+ * compared, and when the comparison of home screens begins. */
 constexpr int TEXTS_FROM = 2;
 constexpr int TEXTS_UNTIL = 4;
 constexpr int WORDS_DAY = 5;
 constexpr int HOMES_FROM = 7;
 
-/* These lists name texts as KIND or KIND.KEY. Phones have no place for the first ones. */
+/* These lists name texts as KIND or KIND.KEY. This first list has the texts that only the kiosk
+ * shows, because phones have no place for them. */
 static const char kiosk_only[] = " partner help team.works duty photo request.urgencies.promise ";
-/* An offline kiosk says that it is offline in their place. */
+/* An offline kiosk shows an offline notice in place of these texts. */
 static const char online_only[] = " station.name request.urgencies.promise ";
-/* A timetable tells of its sessions beforehand. */
+/* Planned changes to these texts may show before they take effect, because a timetable describes
+ * its sessions in advance. */
 static const char told_early[] = " series.when series.where series.who series.cost "
                                  " room.when room.where room.who room.cost ";
 
@@ -77,7 +80,8 @@ static const char *rename_station(struct scene *s, const char *text, const char 
                                 rename_station(s, at + strlen(station), station));
 }
 
-/* The test's kiosks belong to the station "demo". The notices are the test's own. */
+/* Starts a hub and two kiosks with the content in `folder`. The station is renamed to "demo", to
+ * which the test's kiosks belong, and its notices are left out, because the test posts its own. */
 static void open_station(struct scene *s, const char *folder, const char *station)
 {
     struct content_report report = {};
@@ -101,7 +105,8 @@ static void open_station(struct scene *s, const char *folder, const char *statio
     phone_open(&s->phone, hub->store, &hub->env, &hub->keys);
 }
 
-/* Takes the edits. They count from one day until before another, or with 0 and 0 for good. */
+/* Publishes the edits, and takes ownership of them. They apply from day `from` until before day
+ * `until`, or permanently if both are 0. */
 static bool publish(struct scene *s, json_t *edits, int from, int until)
 {
     SCOPED_FREE char *text = json_dumps(edits, JSON_COMPACT);
@@ -123,7 +128,8 @@ static void close_kiosks(struct scene *s)
     }
 }
 
-/* The second kiosk hears nothing of that day. */
+/* Advances the clock to this day of the test, and syncs the first kiosk. The second kiosk stays
+ * offline. */
 static void go_to_day(struct scene *s, int day)
 {
     struct world *world = &s->world;
@@ -171,7 +177,8 @@ static const char *get(struct scene *s, const char *path)
     return s->phone.body;
 }
 
-/* Returns the address from the hub's root, or NULL unless it is a page of the station. */
+/* Returns the link as an absolute path without its query, or NULL unless it leads to one of the
+ * station's pages for phones. */
 static const char *resolve(struct scene *s, const char *link)
 {
     const char *path = link + strspn(link, "./");
@@ -192,7 +199,8 @@ static const char *find_item_path(struct scene *s, const struct search_item *ite
     }
 }
 
-/* All sessions of an event count as one page. */
+/* Returns the text of all of the station's pages for phones. All sessions of an event count as one
+ * page. */
 static const char *read_phone(struct scene *s)
 {
     const char **paths = arena_array(&s->arena, PATHS_MAX, sizeof *paths);
@@ -200,7 +208,9 @@ static const char *read_phone(struct scene *s)
     size_t n = 0;
     const struct search_item *items =
         search_items(&s->arena, store_catalogue(s->world.hub.store), "demo", LANG_ZH, &n);
-    for (size_t i = 0; i < n; i++) { /* Only the search leads to some of these. */
+    /* The crawl also starts at the page of each searchable item, because only the search leads to
+     * some of these pages. */
+    for (size_t i = 0; i < n; i++) {
         paths[i] = find_item_path(s, &items[i]);
     }
     paths[n++] = "/S/demo";
@@ -239,7 +249,8 @@ static bool denies(const char *results)
 
 /* ---- texts that are planned ---- */
 
-/* Returns two rare characters, in a pair that no other marker has. */
+/* Returns a new marker, by which a text is recognised on a page: a pair of rare Chinese characters
+ * that no other marker has. */
 static const char *make_marker(struct scene *s, const char *kind, const char *key)
 {
     static const char *const firsts[] = {"鲲", "麒", "貔", "鸾", "麝", "獬", "鲛",
@@ -261,7 +272,8 @@ static json_t *make_text(const char *words)
     return json_pack("{ss ss}", "zh", words, "en", "Marked");
 }
 
-/* A value may be a text, or a list whose first entry has texts. Returns NULL for any other. */
+/* Returns a copy of the value with markers in it. The value may be a text, or a list whose first
+ * entry has texts. Returns NULL for any other. */
 static json_t *mark_value(struct scene *s, const char *kind, const struct editable_key *key,
                           const json_t *was)
 {
@@ -286,7 +298,7 @@ static json_t *mark_value(struct scene *s, const char *kind, const struct editab
     return now;
 }
 
-/* Of each kind, it takes the first object whose name the kiosk shows. */
+/* Returns the first object of this kind whose name the kiosk shows. */
 static const json_t *choose_object(json_t *copy, const char *kind, const char *shown)
 {
     const char *name;
@@ -379,7 +391,8 @@ static void compare_texts(struct scene *s, bool is_due)
         compare_marker(s, one, "pages", pages, is_due);
         shown += HAS(pages[KIOSK], one->text);
     }
-    /* A small station has few texts, and no page shows search words or the questions of a form. */
+    /* Checks that enough markers were seen for the comparison to mean something. Not all can be: a
+     * small station has few texts, and no page shows search words or the questions of a form. */
     CHECK(!is_due || (shown >= 10 && shown > s->markers_n / 2));
 }
 
@@ -404,7 +417,8 @@ static void post(struct scene *s, const char *title, const char *kind, int from,
     CHECK(publish(s, json_pack("[{ss ss so}]", "kind", "notice", "id", id, "now", notice), 0, 0));
 }
 
-/* Each choice of these runs for some days of its own. A pressing one must be on every home. */
+/* The test's notices. Each combination of them is posted for some days of its own. A notice with
+ * `is_pressing` must be on every home screen. */
 static const struct sort {
     const char *title, *kind;
     int days;
@@ -425,7 +439,8 @@ static void compare_homes(struct scene *s, int choice, int day)
     homes[OFFLINE] = kiosk_read_home(s->kiosks[OFFLINE], false, false);
     for (int k = 0; k < SORTS; k++) {
         bool runs = (choice >> k & 1) != 0 && day < sorts[k].days;
-        /* Other sizes have less room, so the last three homes need only what is pressing. */
+        /* The last three entries of `homes` are kiosk layouts with less room. They need to show a
+         * notice only if it is pressing or the only one posted. */
         for (int i = 0; i < SURFACES + 3; i++) {
             bool shows = HAS(homes[i], sorts[k].title);
             bool must = runs && (sorts[k].is_pressing || choice == 1 << k ||
@@ -437,12 +452,15 @@ static void compare_homes(struct scene *s, int choice, int day)
             }
         }
     }
-    if (choice == 5 && day < sorts[2].days) { /* A later closure hides no notice of today. */
+    /* With a closure and a news notice both posted (choice 5), the closure must not hide the news,
+     * which is current today, on the home screen of the kiosk. */
+    if (choice == 5 && day < sorts[2].days) {
         CHECK(HAS(homes[KIOSK], sorts[2].title));
     }
 }
 
-/* Words for which the search has a subject, which the station may not serve. */
+/* Fills `words` with queries to test: 鸡蛋, and words from subjects of the search vocabulary, for
+ * which the station may have no service. */
 static void choose_words(struct scene *s, const char *words[WORDS])
 {
     size_t n = 0;

@@ -53,7 +53,7 @@ void kiosk_close(struct kiosk_reader *reader)
     free(reader);
 }
 
-/* All sessions of an event count as one place. */
+/* Remembers the screen that an action leads to. All sessions of an event count as one screen. */
 static void note_place(struct kiosk_reader *reader, struct action action)
 {
     const char *ref = action.ref != nullptr ? action.ref : "";
@@ -84,7 +84,7 @@ static void read_pages(struct kiosk_reader *reader, struct buf *out)
             if (node->role != ROLE_INPUT) {
                 buf_printf(out, "%s %s\n", node->name, node->value);
             }
-            /* This is the line below an option's label. */
+            /* Adds the explanatory line that is shown below an option's label. */
             if (node->role == ROLE_CHECK && node->about != nullptr &&
                 app_location(app)->screen == SCREEN_FORM) {
                 buf_printf(out, "%s\n", node->about);

@@ -1,5 +1,5 @@
-/* Reads the real screens on a kiosk's store. It has a file of its own because the kiosk's and the
- * hub's test worlds cannot be declared together. */
+/* Returns the text of the real kiosk screens, drawn from a kiosk's database. It has a file of its
+ * own because the kiosk's and the hub's test fixtures cannot be declared in one file. */
 #ifndef SYSTEM_SURFACES_KIOSK_H
 #define SYSTEM_SURFACES_KIOSK_H
 
@@ -9,20 +9,21 @@
 
 struct kiosk_reader;
 
-/* The texts that it returns lie in the arena. */
+/* The texts that the reader returns are allocated in the arena. */
 struct kiosk_reader *kiosk_open(struct store *store, instant now, bool is_offline,
                                 struct arena *arena);
 void kiosk_close(struct kiosk_reader *reader);
 const char *kiosk_read_home(struct kiosk_reader *reader, bool is_wide, bool is_large);
-/* Every list and page to which a home screen or an earlier search leads. A control without
- * words fails the test. */
+/* Returns the text of every list and page to which a home screen or an earlier search leads. A
+ * control without words fails the test. */
 const char *kiosk_read_all(struct kiosk_reader *reader);
-/* The results, without the field that has the typed words. */
+/* Searches for `words`, and returns the text of the results, without the search box itself. */
 const char *kiosk_search(struct kiosk_reader *reader, const char *words);
-/* All pages of the screen with this name. Returns NULL if another screen opens in its place. */
+/* Returns the text of all pages of the screen with this name, or NULL if another screen opens in
+ * its place. */
 const char *kiosk_read_screen(struct kiosk_reader *reader, const char *name, const char *ref,
                               int arg);
-/* Every question of the form, and the details of every choice. */
+/* Returns the text of every question of the form, and of the details of every choice. */
 const char *kiosk_read_form(struct kiosk_reader *reader, const struct request_kind *kind);
 
 #endif

@@ -49,7 +49,7 @@ static void answer(struct bench *bench, struct questions questions)
     }
 }
 
-/* Returns the station's id. */
+/* Runs the setup wizard for a station of this kind, and returns the station's id. */
 static const char *run_wizard(struct bench *bench, const char *kind)
 {
     struct store *store = bench->world.hub.store;
@@ -91,13 +91,14 @@ static const char *rename_station(const char *text, const char *station, struct 
 }
 
 struct marking {
-    json_t *markers; /* by the last part of the key, and the text */
+    /* The markers so far, keyed by the last part of the content key together with the text. */
+    json_t *markers;
     json_t *keys;
     struct arena *arena;
 };
 
-/* Equal texts under like keys share a marker, because the product treats some equal texts as one.
- */
+/* Puts a marker at the beginning of the text. Equal texts whose keys end alike share a marker,
+ * because the product treats some equal texts as one. */
 static void mark_text(struct marking *marking, json_t *text, const char *key)
 {
     const char *words = json_string_value(json_object_get(text, "zh"));
@@ -129,7 +130,7 @@ static void mark(struct marking *marking, json_t *value, const char *key)
     }
     json_object_foreach(value, name, part)
     {
-        /* Only the search reads `found_by`. */
+        /* `found_by` gets no marker, because no page shows it. Only the search reads it. */
         if (!str_equal(name, "found_by")) {
             mark(marking, part, arena_printf(marking->arena, "%s.%s", key, name));
         }

@@ -1,5 +1,6 @@
-/* The content of a station from the wizard that has taken every shipped programme, with a marker
- * at the beginning of each text and in the name of each picture. */
+/* The content of a station from the wizard that has taken every shipped programme. Each text, and
+ * the name of each picture, has a marker: a short unique string by which the test recognises it on
+ * a page. */
 #ifndef SYSTEM_SURFACES_MARKED_STATION_H
 #define SYSTEM_SURFACES_MARKED_STATION_H
 
@@ -14,11 +15,13 @@ constexpr size_t MARKER_LEN = 5;
 struct marked_station {
     struct content_row *rows; /* The station's id is "demo", like that of the tests' kiosks. */
     size_t n;
-    json_t *keys; /* by marker: where its text was first found, such as "series.where" */
+    /* Maps each marker to the key where its text was first found, such as "series.where". */
+    json_t *keys;
 };
 
-/* Beside the programmes it has a notice with a picture, a hand-out of one day, and a closure, all
- * between 26 January and 8 February 2027. */
+/* Makes the content of a station of this kind. Besides the programmes it has a notice with a
+ * picture, a supply that is handed out on one day, and a closure, all between 26 January and 8
+ * February 2027. */
 struct marked_station marked_station_make(const char *kind, struct arena *arena);
 
 #endif

@@ -28,18 +28,19 @@
 #define TEXT(...) arena_printf(&s->arena, __VA_ARGS__)
 
 constexpr int DAYS = 14;
-constexpr int DAYS_UNTIL_FIRST = 63; /* 26 January 2027 */
+constexpr int DAYS_UNTIL_FIRST = 63; /* The test's first day is 26 January 2027. */
 constexpr int DAY_TABS = 4;
 
-/* The intended differences. An entry matches the beginning of "PAGE: SURFACE FACT", where the
- * surface is the one that has the fact, and "*" stands for any page. */
+/* The intended differences between kiosk and phone. An entry matches the beginning of "PAGE:
+ * SURFACE FACT", where the surface is the one that has the fact, and "*" stands for any page. */
 static const char *const intended[] = {
-    /* Each frame names the station in its own way. */
+    /* The kiosk's and the phone's page frames each name the station in their own way. */
     "*: kiosk station.",
     "*: phone station.",
     /* A kiosk's page takes the name of the tile that has led to it. */
     "*: kiosk menu.",
-    /* A kiosk offers a message to staff where a phone has their number to ring. */
+    /* On the page of opening hours, a kiosk offers a form for a message to staff, where a phone
+     * shows their phone number. */
     "hours: kiosk request.",
     /* Bystanders can read a kiosk, so it says which neutral title a confidential form will have. */
     "service: kiosk request.shown",
@@ -50,9 +51,11 @@ static const char *const intended[] = {
     "series: kiosk queue.",
     "series: kiosk time",
     "series: kiosk page.",
-    /* A phone offers each size of a party as a button, so it needs no words for the limit. */
+    /* A phone has a button for each allowed number of people, so it does not state the maximum in
+     * words. */
     "session: kiosk limit",
-    /* A phone's form is one page. A kiosk has other pages for photos, her name and the review. */
+    /* A phone's form is one page. A kiosk has separate pages for photos, the visitor's name and the
+     * review. */
     "form: phone limit",
     "form: phone request.line",
     "form: phone request.not_done",
@@ -67,7 +70,7 @@ struct scene {
     struct world world;
     struct phone phone;
     struct kiosk_reader *kiosk;
-    struct arena arena; /* of one day */
+    struct arena arena; /* This arena lasts for one simulated day. */
     json_t *keys;
     json_t *found; /* the differences that were reported, so that each is reported once */
     int day;
@@ -81,7 +84,8 @@ static size_t count_digits(const char *text)
     return strspn(text, "0123456789");
 }
 
-/* Returns the length of the marker, time, date or limit at the start of the text, or 0. */
+/* Returns the length of the fact at the start of the text, or 0 if there is none. A fact is a
+ * marker, a time, a date or a limit such as "最多 3". */
 static size_t measure_fact(const char *at)
 {
     size_t digits = count_digits(at);
@@ -100,7 +104,8 @@ static size_t measure_fact(const char *at)
     return digits > 0 ? strlen("最多 ") + digits : 0;
 }
 
-/* Returns them in their order, each with a space before and after it. */
+/* Returns the markers, times, dates and limits in the text, in their order, each with a space
+ * before and after it. */
 static const char *list_facts(struct scene *s, const char *text)
 {
     SCOPED_BUF facts = {};
@@ -116,7 +121,8 @@ static const char *list_facts(struct scene *s, const char *text)
     return arena_strdup(&s->arena, facts.data);
 }
 
-/* A kiosk has a clock, and calls these two days "today" and "tomorrow". */
+/* Returns whether the fact is the current time, today's date or tomorrow's. A kiosk shows a clock,
+ * and calls these two days "today" and "tomorrow". */
 static bool is_now(struct scene *s, const char *fact)
 {
     instant now = s->world.clock.wall;
@@ -139,7 +145,8 @@ static const char *name_fact(const struct scene *s, const char *fact)
 /* ---- comparing ---- */
 
 struct pair {
-    const char *page, *id; /* such as "series" and its id */
+    /* The kind of page, such as "series", and the id of the object that it shows. */
+    const char *page, *id;
     const char *kiosk, *phone;
     const char *only; /* If it is not NULL, only the facts of this text are compared. */
     /* The facts that a surface may lack on this page, for a reason that the caller gives. */
@@ -189,7 +196,8 @@ static const char *cut_at(struct scene *s, const char *text, const char *end)
     return at != nullptr ? arena_strndup(&s->arena, text, (size_t)(at - text)) : text;
 }
 
-/* Returns the page without its styles and its foot, or NULL if there is none. */
+/* Fetches the phone page at `path`, and returns its HTML from the heading to before the footer.
+ * Returns NULL if there is no such page. */
 static const char *get(struct scene *s, const char *path)
 {
     s->phone.client++;
@@ -226,8 +234,8 @@ static const char *find_screen(enum content_kind kind)
     }
 }
 
-/* A kiosk's page of information ends in the hours of the desk beside it. A reader of a phone would
- * take them for the hours of the page's subject, such as a clinic. */
+/* Returns the desk's hours, with which a kiosk's page of information ends. A phone omits them,
+ * because its reader would take them for the hours of the page's subject, such as a clinic. */
 static const char *say_desk_hours(struct scene *s)
 {
     const struct catalogue *catalogue = store_catalogue(s->world.hub.store);
@@ -236,7 +244,8 @@ static const char *say_desk_hours(struct scene *s)
                             LANG_ZH, s->world.clock.wall, .arena = &s->arena});
 }
 
-/* Returns the marker of the thing's name if the page has a tile's name in its place, or else "". */
+/* Returns the marker of the item's name if the kiosk's page has a menu tile's name as its title
+ * instead, and otherwise "". */
 static const char *find_replaced_name(struct scene *s, const struct search_item *item,
                                       const char *kiosk)
 {
@@ -256,7 +265,8 @@ static void compare_page(struct scene *s, const struct search_item *item)
         item->kind == CONTENT_PAGE
             ? catalogue_find_page(store_catalogue(s->world.hub.store), item->id)
             : nullptr;
-    /* A wall, the emergency page and the like stand in the place of their pages. */
+    /* For some items the kiosk opens another screen instead, such as a public board or the
+     * emergency page. Those are not compared. */
     if (kiosk == nullptr) {
         return;
     }
@@ -280,7 +290,8 @@ static void compare_search(struct scene *s, const struct search_item *item)
                              .only = arena_strndup(&s->arena, item->title, MARKER_LEN)});
 }
 
-/* A phone keeps the limit of a text in an attribute until the text is too long. */
+/* Appends the form's length limits as words. A phone keeps each limit in an attribute, and shows it
+ * only once the text is too long. */
 static const char *spell_limits(struct scene *s, const char *form)
 {
     const char *text = form;
@@ -291,7 +302,8 @@ static const char *spell_limits(struct scene *s, const char *form)
     return text;
 }
 
-/* Only the form itself counts, because a phone has the facts above it, and a kiosk before it. */
+/* Compares only the form itself. A phone has the service's facts above the form, and a kiosk has
+ * them on an earlier screen. */
 static void compare_form(struct scene *s, const struct request_kind *kind)
 {
     const char *page = get(s, TEXT("/R/demo/%s", kind->id));
@@ -304,7 +316,8 @@ static void compare_form(struct scene *s, const struct request_kind *kind)
     }
 }
 
-/* Each thing has its turn once. The test's own hand-out has dates, so it is compared daily. */
+/* Compares the kiosk's and the phone's page of each content item, each on one of the test's days.
+ * The test's own supply, "eggs", depends on the date, so it is compared daily. */
 static void compare_things(struct scene *s)
 {
     const struct catalogue *catalogue = store_catalogue(s->world.hub.store);
@@ -325,14 +338,14 @@ static void compare_things(struct scene *s)
     }
 }
 
-/* The last day that has a tab, and a few of its sessions. */
+/* Compares the last day that has a tab in the list of events, and a few of its sessions. */
 static void compare_day(struct scene *s)
 {
     constexpr size_t SESSIONS = 3;
     instant at = s->world.clock.wall + (instant)(DAY_TABS - 1) * DAY_S;
     const struct date date = date_of_day(day_of_instant(at));
     const char *day = TEXT("%d-%02d-%02d", date.year, date.month, date.day);
-    const char *named = text_date(&s->arena, LANG_ZH, at); /* by the chosen tab */
+    const char *named = text_date(&s->arena, LANG_ZH, at); /* The chosen tab names this date. */
     const char *kiosk = kiosk_read_screen(s->kiosk, "activities", "", DAY_TABS);
     const char *phone = get_surely(s, TEXT("/S/demo/activities?day=%s", day));
     compare(s, (struct pair){"day", day, TEXT("%s %s", kiosk, named),
@@ -353,13 +366,15 @@ static void compare_day(struct scene *s)
     }
 }
 
-/* Each day of the table must have the same hours, so their order counts too. */
+/* Compares the pages of opening hours. Each day of their tables must have the same hours, so the
+ * order of the facts counts too. */
 static void compare_hours(struct scene *s)
 {
     const char *kiosk = kiosk_read_screen(s->kiosk, "opening", "", 0);
     const char *phone = get_surely(s, "/S/demo");
     const char *hours = strstr(phone, "id=\"hours\"");
-    /* The card at the top, before the station's number, says whether somebody is there. */
+    /* The phone's text includes the card at the top of its page, up to the station's phone number,
+     * because that card says whether staff are there. */
     const struct pair pair = {"hours", "the station", kiosk,
                               .phone = TEXT("%s%s", cut_at(s, phone, "tel:"), hours)};
     const char *tables[] = {strstr(kiosk, "这七天"), strstr(pair.phone, "<table")};
@@ -371,7 +386,8 @@ static void compare_hours(struct scene *s)
     }
 }
 
-/* A phone has one page for what a kiosk has in the whole list and behind the tiles with groups. */
+/* Compares the lists of services. A phone has one page for what a kiosk splits between its full
+ * list and the tiles that open groups. */
 static void compare_services(struct scene *s)
 {
     const struct catalogue *catalogue = store_catalogue(s->world.hub.store);
@@ -395,14 +411,16 @@ static void compare_services(struct scene *s)
             unsent = TEXT("%s %s %s", unsent, form->name.zh, form->line.zh);
         }
     }
-    /* A kiosk has a service's own form in its other list, and a phone under another heading. */
+    /* A phone lists a service's own request form on this page, under another heading. A kiosk has
+     * it on its screen "requests" instead. */
     compare(s,
             (struct pair){"services", "the list", kiosk, .phone = get_surely(s, "/S/demo/services"),
                           .kiosk_may_lack = kiosk_read_screen(s->kiosk, "requests", "", 0),
                           .phone_may_lack = unsent});
 }
 
-/* The hours come with the night phone. Too long a text stays in its box, and may be a crisis. */
+/* Checks two special searches. A search for the opening hours also gives the night phone number. A
+ * query that is too long stays in its box, and is still checked for words that suggest a crisis. */
 static void check_other_searches(struct scene *s)
 {
     const char *hours = get_surely(s, "/S/demo/services?q=几点开门");
@@ -434,7 +452,7 @@ static void compare_lists(struct scene *s)
     }
 }
 
-/* Phones get the forms once the station has a poster. */
+/* Adds a poster, because a station's phone pages offer its forms only once it has one. */
 static void open_forms(struct scene *s)
 {
     struct clerk head;
@@ -460,7 +478,8 @@ static void open_station(struct scene *s, const char *kind)
     CHECK_INT(public_switch_set(hub->store, true), OK);
     open_forms(s);
     phone_open(&s->phone, hub->store, &hub->env, &hub->keys);
-    s->world.clock.wall += 7 * MINUTE_S; /* No content has this time. */
+    /* The clock is moved to a time that no content mentions. */
+    s->world.clock.wall += 7 * MINUTE_S;
     station_wait(&s->world, DAYS_UNTIL_FIRST);
     world_hub_time(&s->world);
     world_settle(&s->world);

@@ -1,5 +1,5 @@
-"""What the tests of a release's data share. The first argument of such a test is the folder that
-was unpacked from NAME.tar.xz. If it holds a dump, the test runs under
+"""Helpers for the tests that open data recorded by an earlier release. The first argument of such a
+test is the folder that was unpacked from NAME.tar.xz. If it holds a dump, the test runs under
 tests/support/postgres_server.py."""
 
 import datetime
@@ -29,7 +29,8 @@ HAS_PLAIN_TEXTS = FACTS["commit"] in ("6ec1134", "9652cf89", "78d5200c")
 
 @functools.cache
 def load_dump():
-    """Returns the name of a database that is as the release left it. It is only ever copied."""
+    """Restores the release's PostgreSQL dump into a new database, and returns its name. Tests only
+    ever use copies of that database."""
     url = create_database(os.environ[SWITCH])
     subprocess.run([program("pg_restore"), "--single-transaction", "--no-owner", "--dbname", url,
                     DUMP], check=True, env={})
@@ -43,21 +44,22 @@ def copy_database():
 
 
 class KeptTest(MemberTest):
-    # The channels of all releases have the same address. A test that listens there holds
-    # this lock alone, so that it gets no other hub's messages.
+    # The messaging channels recorded by all releases point to the same local address. A test that
+    # listens there holds this file lock exclusively, so that it gets no other hub's messages.
     channels_lock = fcntl.LOCK_SH
-    # Where the facts say when the data ended, the programs go on a minute after that.
+    # If the recording says when its data ended, the test's clock starts a minute after that.
     if "ended_at" in FACTS:
         begins = datetime.datetime.fromtimestamp(FACTS["ended_at"] + 60, BEIJING)
 
     def run(self, result=None):
-        """The lock is held until the stage has stopped its hubs."""
+        """Runs the test while holding the file lock channels.lock, which is released only after the
+        test's hubs have stopped."""
         with open(os.path.join(os.path.dirname(KEPT), "channels.lock"), "a") as lock:
             fcntl.flock(lock, self.channels_lock)
             return super().run(result)
 
     def bring_hub(self, **options):
-        """No program of today has opened its database yet."""
+        """Returns a hub with the release's database, which no current program has opened yet."""
         hub = stage.Hub(self.stage, content=os.path.join(KEPT, "content"), **options)
         shutil.copy(os.path.join(KEPT, "hub.db.key"), hub.db + ".key")
         if IS_ON_POSTGRES:
@@ -68,7 +70,8 @@ class KeptTest(MemberTest):
         return hub
 
     def restore(self, hub, copy):
-        """On PostgreSQL a restore needs an empty database."""
+        """Restores the hub from the backup `copy`. On PostgreSQL a restore needs an empty database,
+        so a new one is made."""
         if IS_ON_POSTGRES:
             pathlib.Path(hub.db).write_text(create_database(os.environ[SWITCH]))
         hub.ctl("restore", copy)
@@ -80,8 +83,8 @@ class KeptTest(MemberTest):
         return kiosk
 
     def check_reports(self, hub):
-        """Columns may have been added since; none is gone and nothing reads differently.
-        The views promise no order."""
+        """Compares the report views with the recorded rows. Columns may have been added since, but
+        none may be gone or have other values. The order of rows does not matter."""
         for view, rows in FACTS["reports"].items():
             columns = list(rows[0]) if rows else []
             self.assertCountEqual([tuple(row[key] for key in columns) for row in hub.report(view)],

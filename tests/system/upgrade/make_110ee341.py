@@ -34,7 +34,8 @@ WIZARD = ({"f.area": "东城街道", "f.address": "幸福路 1 号", "f.phone": 
 
 class Kiosk(stage.Kiosk):
     def tap(self, what):
-        """The visitor wakes an idle screen, and agrees that outside readers see her request."""
+        """Taps `what`. It first wakes an idle screen, and afterwards gives consent if the kiosk
+        asks whether outside systems may read the request."""
         if self.settled().screen == "attract":
             super().tap("attract.start")
         tree = super().tap(what)
@@ -45,7 +46,7 @@ class Recording(third.Recording):
     commit = "110ee341"
 
     def press(self, path, part, typed=()):
-        """A form can now have several buttons."""
+        """Also sends the name of the button, because in this release a form can have several."""
         return super().press(path, part, {"part": part, **dict(typed)})
 
     def open_care_file(self, person):
@@ -63,8 +64,9 @@ class Recording(third.Recording):
                'value="%s"' % move, typed)
 
     def pass_on(self, work):
-        """The partner accepts the job by its link. The manager passes another request to the
-        city's platform, and notes that its resident withdraws her consent."""
+        """Passes a request to a partner organisation, which accepts the job by its link. The
+        manager passes another request to the city's platform, and notes that its resident withdraws
+        her consent."""
         ticket = self.file(work["phone"])
         self.move(ticket, "/transfer", "transfer", to="job:" + PARTNER, words=work["job_words"])
         link = scan(text(self.manager.get("/counter/job_slip/" + ticket)))
@@ -87,7 +89,8 @@ class Recording(third.Recording):
         work.update(lead=lead, follower=follower)
 
     def merge_residents(self, work):
-        """Of three new entries, the second is a duplicate and the third a namesake."""
+        """Imports three residents. The second is merged into the first as a duplicate, and the
+        third is a different person with a matching name."""
         path = pathlib.Path(self.hub.stage.folder, "register.csv")
         path.write_text("姓名,现住址\n" + "".join(
             "%s,纺机新村%s栋1单元%d01室\n" % (name, work["building"], floor)
@@ -104,7 +107,8 @@ class Recording(third.Recording):
         work.update(kept=kept["id"], gone=gone["id"])
 
     def add_building_head(self, work):
-        """She links her phone, and reports about the resident whom she looks after."""
+        """Adds a building's representative (warden), who links her phone to her account, and
+        reports about the resident whom she looks after."""
         self.open_care_file(work["kept"])
         card = submit(self.manager, self.manager.get("/counter/admin/add"), 'name="role"',
                       {"name": work["warden_name"], "role": "warden"})
@@ -131,7 +135,8 @@ class Recording(third.Recording):
         work.update(erased=ticket)
 
     def start_station(self, work):
-        """Only a manager of all stations may use the wizard."""
+        """Creates a further station with the setup wizard. It signs in as the founder, because only
+        a manager of all stations may use the wizard."""
         founder = sign_in(self.hub, *self.facts["founder"])
         page = founder.get("/counter/setup")
         for typed in ({**WIZARD[0], "f.name": work["station_name"]}, *WIZARD[1:]):
@@ -149,7 +154,9 @@ class Recording(third.Recording):
                      self.add_building_head, self.erase, self.start_station):
             step(work)
         self.facts.setdefault("later", []).append(work)
-        self.stay_signed_in()  # This release's wizard discards everybody's drafts.
+        # The half-filled form is made again, because this release's wizard has discarded
+        # everybody's drafts.
+        self.stay_signed_in()
         self.first("SELECT 1 FROM form_draft")
 
 

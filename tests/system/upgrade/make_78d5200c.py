@@ -60,7 +60,8 @@ OTHER_SENSOR = """sensors:
 
 
 def make_content(folder, printer):
-    """The pictures keep their sizes but lose their details, which would double the archive."""
+    """Makes the content to record. Its pictures keep their sizes but are filled with one colour,
+    because their details would double the size of the archive."""
     content = second.make_content(folder, printer)
     for picture in pathlib.Path(content).rglob("*.png"):
         magick("mogrify", "-strip", "-fill", "tan", "-colorize", "100", picture)
@@ -69,7 +70,8 @@ def make_content(folder, printer):
 
 
 def live_weeks(folder, content, commit):
-    """The six weeks of the second release. Three headers have moved since."""
+    """Simulates the same six weeks of history as make_9652cf89.py. Three headers that the
+    simulation's C source includes have moved in this release, so the include path is extended."""
     moved = pathlib.Path(folder, "moved", "mechanisms")
     moved.mkdir(parents=True)
     (moved / "unpublished.h").symlink_to(CHECKOUT + "/src/features/publishing/unpublished.h")
@@ -83,7 +85,8 @@ def draw(colour, kind):
 
 
 def tile(replaced):
-    """The residents' home screen is full, so a new tile takes the place of another."""
+    """Returns the form values that put a new tile on the residents' home screen in place of the
+    tile `replaced`, because that screen is full."""
     return {"homes.resident": "1", "homes.resident.place": "instead." + replaced}
 
 
@@ -101,7 +104,9 @@ class Recording:
     def pass_time(self, seconds):
         self.clocks.pass_s(seconds)
         for account in self.server.accounts.values():
-            account.tries.clear()  # The server's rate limits count real seconds.
+            # The mock server's record of send attempts is cleared, because its rate limits count
+            # real seconds.
+            account.tries.clear()
         self.hub.enrol()  # This wakes the hub, which then sees the new time.
         self.manager = sign_in(self.hub, *self.facts["manager"])
 
@@ -141,7 +146,8 @@ class Recording:
                {"p." + person: "1", "to": "sun", "k.weekly-visit": "1"})
 
     def attach_sensors(self):
-        """The other station loses its kiosks, so that a task of its sensor has to wait."""
+        """Registers sensor platforms and devices. The second station loses its kiosks, so that a
+        task raised by its sensor has to wait."""
         hub = self.hub
         self.facts["sources"] = {
             kind: dict(line.split(": ") for line in hub.ctl(
@@ -172,7 +178,8 @@ class Recording:
         return report
 
     def let_a_day_pass(self):
-        """The hub is off for three hours, and then a door and a kiosk are silent for a day."""
+        """Stops the hub for three hours, and then lets a day pass in which a door sensor and a
+        kiosk send nothing."""
         kiosk = self.hub.stage.start_kiosk(content=self.hub.content)
         self.first("SELECT 1 FROM meta WHERE key LIKE 'vitals%'")
         kiosk.stop()
@@ -186,7 +193,8 @@ class Recording:
         self.first("SELECT 1 FROM kiosk_trouble")
 
     def answer_an_alarm(self, device):
-        """It is taken by the link in the robot's message, and closed on the staff web page."""
+        """Raises a sensor's alarm. It is taken by the link in the chat robot's message, and closed
+        on the staff web page."""
         robot = self.server.accounts[self.facts["channels"]["wecom"]["path"]]
         self.facts["alarm_report"] = self.push(device, smoke_state=1)
         alarm = self.first("SELECT alarm FROM sensor_alarm ORDER BY at DESC")
@@ -225,7 +233,8 @@ class Recording:
                 self.press(LEDGER + "posters/one/%s/revoke" % poster, "revoke")
 
     def settle_with_photos(self):
-        """A resident sends one photo, and the manager writes twice and answers with another."""
+        """Files and closes a request with photos: the resident sends one, and the manager writes a
+        note and a reply, and adds a photo of the result."""
         link = report_by_poster(self.hub, self.facts["poster"], {"photo": draw("gray", "jpeg")})
         ticket = second.ticket_of(link)
         matter = "/counter/matter/" + ticket
@@ -278,7 +287,7 @@ class Recording:
         submit(self.manager, page, 'data-part="publish"')
 
     def use_kiosk(self, kiosk):
-        """A search in vain, remote help, and an update that is never installed."""
+        """Records a search without results, remote help, and an update that is never installed."""
         kiosk.tap("home.search")
         for letter in "qqvvqq":
             kiosk.tap("key." + letter)
@@ -290,8 +299,10 @@ class Recording:
         self.hub.ctl("update", "add", str(update), "--first", self.facts["kiosk"])
 
     def link_phone(self, page, pin):
-        """Opens the address in that page's code on a phone, and returns the phone's cookies."""
-        phone = Form(self.hub.url)  # Unlike a Client, it takes two cookies from one answer.
+        """Links a phone to a staff account by opening the URL of the QR code on `page` and entering
+        the PIN. Returns the phone's cookies."""
+        # Unlike a Client, a Form stores both cookies when one response sets two.
+        phone = Form(self.hub.url)
         link = re.search(r'data-address="[^"]*(/counter/[^"]*)"', text(page))[1]
         Tab(phone, link).submit('name="pin"', pin=pin)
         cookies = {cookie.name: cookie.value for handler in phone.opener.handlers
@@ -319,7 +330,9 @@ class Recording:
 
 
 def dump(hub):
-    """pg_dump is told not to compress, so that xz finds what the two databases have in common."""
+    """Backs up the hub's PostgreSQL database, and returns the dump's path. pg_dump is told not to
+    compress, so that the archive's xz can share what the dump and the SQLite database have in
+    common."""
     wrapper = pathlib.Path(hub.stage.folder, "bin", "pg_dump")
     wrapper.parent.mkdir()
     wrapper.write_text('#!/bin/sh\nexec %s --compress=0 "$@"\n' % shutil.which("pg_dump"))

@@ -41,7 +41,8 @@ NIGHT_PHONE = stations.CENTRE.hours["night_phone"]
 
 class Kiosk(fourth.Kiosk):
     def small_table(self):
-        """Below the banner of the cold spell, it is on the second page."""
+        """Opens tomorrow's events, at the page with the test's small event. The banner about the
+        cold spell can push that event to the second page."""
         self.tap("menu.book")
         if not self.tap("day.1").ids("session.small."):
             self.tap("nav.next")
@@ -60,7 +61,8 @@ class Recording(fourth.Recording):
         self.first("SELECT 1 FROM care_entry WHERE person = ? AND result = ?", person, result)
 
     def import_residents(self):
-        """Care begins a day before the end, so that a call can be missed."""
+        """Also imports the ELDERS. Their care begins a day before the recording ends, so that a
+        daily call can be missed."""
         super().import_residents()
         path = pathlib.Path(self.hub.stage.folder, "register.csv")
         path.write_text("姓名,现住址\n" + "".join(
@@ -80,7 +82,8 @@ class Recording(fourth.Recording):
         elders["silent"] = {"id": self.resident, "name": "周桂芳"}
 
     def leave_alerts(self):
-        """The manager takes the whistle, and has not arrived yet."""
+        """Records several failed contacts. The manager takes the alarm raised for one of them, and
+        has not arrived yet."""
         for entry in (("door", "visit", "no_answer"), ("no_reply", "call", "unanswered"),
                       ("curtain", "curtain", "shut"), ("hospital", "visit", "hospital"),
                       ("whistle", "visit", "no_answer")):
@@ -96,7 +99,8 @@ class Recording(fourth.Recording):
         self.first("SELECT 1 FROM response_word WHERE ref = ? AND word = 'unreached'", person)
 
     def report_a_door(self):
-        """A building head, who is also on the roster, gets no answer."""
+        """A building's representative, who also holds a post on the roster, reports that a resident
+        does not answer the door."""
         person = self.facts["elders"]["reported"]["id"]
         card = submit(self.manager, self.manager.get("/counter/admin/add"), 'name="role"',
                       {"name": "蒋大姐", "role": "warden"})
@@ -127,7 +131,8 @@ class Recording(fourth.Recording):
         self.first("SELECT 1 FROM former_post")
 
     def serve(self, path, table, typed=(), mark='name="phone"'):
-        """The manager enters something for a resident. Returns its ticket."""
+        """Submits the staff form at `path` on behalf of a resident. Returns the ticket of the row
+        that this adds to `table`."""
         query = f"SELECT ticket FROM {table} ORDER BY op DESC"
         before = self.first(query)
         page = submit(self.manager, self.manager.get("/counter/" + path), mark,
@@ -136,7 +141,8 @@ class Recording(fourth.Recording):
         return self.first(query)
 
     def lend(self):
-        """This loan is due in three days. The raincoat of the six weeks is overdue."""
+        """Lends a power bank that is due in three days. An overdue loan exists already: a raincoat
+        that was lent during the six simulated weeks."""
         path = "shelf?code=POWR0020"
         form, = (one for one in self.manager.get("/counter/" + path).forms if "until" in one.fields)
         self.facts["loan"] = self.serve(
@@ -164,7 +170,8 @@ class Recording(fourth.Recording):
         self.facts.setdefault("saved_cards", {})[phone] = code
 
     def start_station(self, work):
-        """The centre's own manager does all that follows the wizard."""
+        """Creates a community centre with the wizard, and gives it a manager of its own, who makes
+        all its later changes."""
         answers = stations.Answers(**{**vars(stations.CENTRE), "station": {
             **stations.CENTRE.station, "name": work["station_name"]}})
         station = stations.answer_wizard(sign_in(self.hub, *self.facts["founder"]), answers)
@@ -188,7 +195,9 @@ class Recording(fourth.Recording):
                                          {"f.session": station + "-micro-class.2026-12-04"})
 
     def change(self, station, path, mark, typed, first_day=None):
-        """Sends a form and publishes it. An editor's form may first answer with a warning."""
+        """Submits the staff form at `path` that contains the text `mark`, and publishes the change,
+        from `first_day` if that is given. The form is sent again if it comes back with a
+        warning."""
         query = "SELECT 1 FROM publication WHERE station = ? AND state = ?"
         values = station, "planned" if first_day else "in_force"
         before = len(self.hub.rows(query, *values))
@@ -203,8 +212,9 @@ class Recording(fourth.Recording):
         assert len(self.hub.rows(query, *values)) == before + 1, text(page)
 
     def fill_rota(self, station):
-        """The officer's own number is the night phone, and she is on duty on Wednesday nights. The
-        manager has every Thursday and Friday, but the officer takes this Friday."""
+        """Fills in the duty rota. The community worker's own phone number is the night phone, and
+        she is on duty on Wednesday nights. The manager has every Thursday and Friday, but the
+        worker takes this Friday."""
         for duty in ({"name": "许站长", "phone": "0751-8123456", "member": station + "-head",
                       "weekdays.thu": "1", "weekdays.fri": "1", "starts": "8:30", "ends": "17:30"},
                      {"name": "小杜", "phone": NIGHT_PHONE, "member": station + "-officer",

@@ -44,12 +44,13 @@ from printer import Printer  # noqa: E402
 from test_call import CallTest  # noqa: E402
 from test_riders import Rider  # noqa: E402
 
-# The six weeks end a little earlier on this day.
+# The six simulated weeks of history end a little earlier on this day.
 MORNING = datetime.datetime(2026, 11, 23, 9, 30, tzinfo=BEIJING)
 
 
 def make_content(folder, printer):
-    """The demo's content, with a series on every day, the page for staff and an order printer."""
+    """Copies the demo's content, and adds a daily event, the staff web page and a printer for work
+    orders. Returns its folder."""
     content = shutil.copytree(os.path.join(CHECKOUT, "kiosk-config"), folder + "/content")
     os.remove(os.path.join(content, "README.md"))
     with open(os.path.join(content, "demo", "small.yaml"), "w", encoding="utf-8") as file:
@@ -60,7 +61,8 @@ def make_content(folder, printer):
 
 
 def live_weeks(folder, content, source="make_9652cf89.c.in"):
-    """Links the source in the place of yizhan-life's main.c, and runs it."""
+    """Simulates six weeks of history: builds the release's yizhan-life with the C file `source` in
+    place of its main.c, and runs it."""
     commands = subprocess.check_output(["ninja", "-t", "commands", "yizhan-life"], cwd=BUILD)
     link = shlex.split(commands.decode().splitlines()[-1])
     libraries = link[link.index("bin/yizhan-life") + 1:-2]
@@ -88,7 +90,8 @@ def file_request(person, kiosk):
 
 
 def remove_order_printer(hub, printer):
-    """Once it has printed, so that the content in force names no port that a test would call."""
+    """Removes the desk printer from the content once it has printed, so that the recorded content
+    names no port to which a test would connect."""
     stage.wait_until(lambda: printer.slips, "an order slip")
     station = pathlib.Path(hub.content, "demo", "station.yaml")
     text = station.read_text(encoding="utf-8")
@@ -114,7 +117,8 @@ def serve_visitors(person, kiosk):
 
 
 def edit_menu(person, kiosk, badge):
-    """Publishes one change and leaves another one as a draft."""
+    """Edits the home screen's menu at the kiosk. One change is published, and another is left as a
+    draft."""
     person.sign_in(kiosk, *badge)
     for part in ("staff.studio", "tile.rooms", "hide", "always", "review", "publish"):
         kiosk.tap(part)
@@ -159,7 +163,8 @@ def list_views(hub):
 
 
 def keep(top, files, hub, kiosk, facts):
-    """Makes one folder of an archive. `files` are the hub's."""
+    """Fills the folder `top` with what an archive keeps: the hub's `files`, the kiosk's database
+    and key, the content, and `facts` as JSON."""
     os.makedirs(os.path.join(top, "kiosk"))
     for path in files:
         shutil.copy(path, top)
@@ -176,7 +181,8 @@ def disown(info):
 
 
 def pack(folder, *names):
-    """The archive is named after the first of these subfolders."""
+    """Packs these subfolders of `folder` into a .tar.xz archive, which is named after the first of
+    them."""
     with tarfile.open(os.path.join(HERE, names[0] + ".tar.xz"), "w:xz", preset=9) as tar:
         for name in names:
             tar.add(os.path.join(folder, name), name, filter=disown)

@@ -29,7 +29,8 @@ class Recording(fifth.Recording):
     commit = "980583e1"
 
     def change(self, station, path, mark, typed, first_day=None):
-        """The night duty is by phone."""
+        """Also fills in this release's field for how a duty is attended: by phone at night, and
+        otherwise at the station."""
         if path == "content/duty/new":
             typed = {**typed, "f.attends": "by_phone" if "f.overnight" in typed else "at_station"}
         super().change(station, path, mark, typed, first_day)
@@ -41,7 +42,8 @@ class Recording(fifth.Recording):
         expect(fill(self.manager, review, "closure.publish", {}), "发布了")
 
     def start_station(self, work):
-        """Staff will be away for two days. A shut afternoon cancels a booking."""
+        """Records two closures: staff will be away for two days, and the station shuts for an
+        afternoon, which cancels a booking."""
         super().start_station(work)
         series = work["station"] + "-micro-class"
         with mock.patch.object(self, "manager", sign_in(self.hub, *work["station_manager"])):
@@ -53,7 +55,8 @@ class Recording(fifth.Recording):
                    work["called_off"])
 
     def make_web_content(self):
-        """The new form's time limit is changed, so the hub keeps the former one."""
+        """Also changes the time limit of the newly made request form, so that the hub stores the
+        former limit in former_urgency."""
         super().make_web_content()
         path = "/counter/content/request/edit/" + self.facts["web_made"]["request"]
         publish(self.manager, self.manager.get(path), {"f.urgencies.0.within.n": "5"})
@@ -66,7 +69,8 @@ class Recording(fifth.Recording):
         self.first("SELECT 1 FROM care_alert WHERE person = ? AND taker = 'sun'", elder["id"])
 
     def send_card_form(self, path, part, typed):
-        """The form first shows the cards that the phone number has."""
+        """Submits a staff form about a resident's card. It may have to be sent twice, because it
+        first shows the cards that the phone number has."""
         page = fill(self.manager, self.manager.get(LEDGER + path), part, typed)
         query = "SELECT 1 FROM report_op WHERE kind = ? AND verdict = 'accepted'"
         if not self.hub.rows(query, part.replace(".", "_")):

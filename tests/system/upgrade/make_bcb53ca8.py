@@ -28,7 +28,8 @@ CANTEEN = {"days": "working-day", "hours": "11:00-12:30", "where": "一楼", "co
 
 class Kiosk(fifth.Kiosk):
     def tap(self, what):
-        """The earlier recordings tap two steps that this release's forms may lack."""
+        """Skips two taps that the earlier releases' recording scripts make, because this release's
+        forms may lack those steps."""
         tree = self.settled()
         if what in ("item.go", "field.agree") and not tree.has(what):
             return tree
@@ -46,7 +47,8 @@ class Recording(sixth.Recording):
         self.press(LEDGER + "care/kinds/%s/morning-call" % person, "consent.self")
 
     def check_on(self, elder, word, result):
-        """This release keeps a check as an entry of the care file."""
+        """Records the result of checking on a resident during an emergency. This release stores
+        that as an entry of her care file."""
         person = self.facts["elders"][elder]["id"]
         self.press(LEDGER + "response/one/" + person, "ward." + word)
         self.first("SELECT 1 FROM care_entry WHERE person = ? AND result = ?", person, result)
@@ -63,7 +65,7 @@ class Recording(sixth.Recording):
             self.make_group(work)
 
     def open_canteen(self, work):
-        """Two of Thursday's three meals are ordered."""
+        """Sets up the canteen programme, and orders two of Thursday's three meals."""
         page = submit(self.manager, self.manager.get("/counter/programmes/series.canteen"),
                       'class="ask"', {"f.series.canteen." + key: CANTEEN[key] for key in CANTEEN})
         submit(self.manager, submit(self.manager, page, 'class="adopt"'), 'data-part="publish"')
@@ -81,11 +83,13 @@ class Recording(sixth.Recording):
         expect(submit(self.manager, page, 'class="write"', typed), "已发布")
 
     def add_words(self, kiosk):
-        """A resident writes on her phone, staff read that, and she writes again at the kiosk."""
+        """A resident adds text to her request on her phone, staff read that, and she adds more at
+        the kiosk."""
         link = report_by_poster(self.hub, self.facts["poster"], {})
         ticket = third.second.ticket_of(link)
         phone = Client(self.hub.port)
-        phone.follow = lambda page: page  # It would be led to the public address.
+        # Redirects are not followed, because they lead to the hub's public address.
+        phone.follow = lambda page: page
         submit(phone, phone.get(link), 'value="add_words"', {"words": "坑在井盖旁边"}, link)
         expect(self.manager.get("/counter/matter/" + ticket), "坑在井盖旁边")
         self.first("SELECT 1 FROM request_addition WHERE ticket = ? AND is_read = 1", ticket)

@@ -30,14 +30,16 @@ class Recording(seventh.Recording):
     commit = "e2723c1e"
 
     def correct_and_look(self):
-        """This release offers no look at a loan that has no phone number."""
+        """Corrects a check-in. Unlike in earlier recordings, no loan's contact details are opened,
+        because this release has no such button for a loan without a phone number."""
         ticket = self.first("SELECT ticket FROM booking WHERE state = 'checked_in' AND kiosk LIKE"
                             " 'demo-%' ORDER BY op DESC")
         submit(self.manager, self.manager.get(LEDGER + "corrections/check_in/one/" + ticket),
                'name="part"')
 
     def create(self, kind, typed, page=None):
-        """A new form needs a category."""
+        """Adds a category when the new object is a request form, because this release requires
+        one."""
         return super().create(kind, {"category": "home", **typed} if kind == "request" else typed,
                               page)
 
@@ -54,7 +56,8 @@ class Recording(seventh.Recording):
             self.give_turns(work)
 
     def give_turns(self, work):
-        """One resident chooses 10:30, a pair takes what it is given, and a second pair waits."""
+        """Creates an event with time slots, and books it. One resident chooses 10:30, a party of
+        two takes the time that it is given, and a second party of two joins the waiting list."""
         publish(self.manager, self.manager.get("/counter/content/series/new"),
                 {"f." + name: value for name, value in SHARPENING.items()})
         series = self.first("SELECT id FROM content WHERE kind = 'series' AND body LIKE '%磨剪子%'"

@@ -40,7 +40,8 @@ TRIES = {"untried": (), "tried_once": ("unreached",), "tried_thrice": ("unreache
 
 class Kiosk(seventh.Kiosk):
     def tap(self, what):
-        """The contact step's button now gives consent, and a card asks whose door it saves."""
+        """Adapts the earlier recording scripts' taps to this release: the contact step's button
+        gives consent, and saving a card asks whose address it stores."""
         tree = self.settled()
         if what == "contact.next" and tree.has("contact.agree"):
             what = "contact.agree"
@@ -54,7 +55,8 @@ class Kiosk(seventh.Kiosk):
 
 class Hub(stage.Hub):
     def ctl(self, *arguments, check=True):
-        """An account without a station now needs an option. The archive's dump stays unsealed."""
+        """Adapts two commands to this release. An account without a station needs --all-stations,
+        and a backup is encrypted, so it is decrypted for the archive."""
         if arguments[:2] == ("staff", "add") and "--station" not in arguments:
             arguments += ("--all-stations",)
         if arguments == ("backup", "hub.dump"):
@@ -67,7 +69,8 @@ class Recording(eighth.Recording):
     commit = "eb97a5e2"
 
     def create(self, kind, typed, page=None):
-        """A new event now needs a category too, and a question says whether it is personal."""
+        """Adds the fields that this release requires: a category for a new event, and whether a
+        form's question is personal."""
         needed = {"series": {"category": "learn"}, "request": {"fields.0.class": "open"}}
         return super().create(kind, {**needed.get(kind, {}), **typed}, page)
 
@@ -76,7 +79,8 @@ class Recording(eighth.Recording):
             super().give_turns(work)
 
     def let_a_day_pass(self):
-        """A further kiosk has a visitor who searches in vain, and reports that on the next day."""
+        """Also starts a further kiosk, at which a visitor's search finds nothing. The kiosk reports
+        that search to the hub on the next day."""
         kiosk = self.hub.stage.start_kiosk(content=self.hub.content)
         kiosk.tap("home.search")
         for letter in "qqvvqq":
@@ -117,7 +121,8 @@ class Recording(eighth.Recording):
         self.first("SELECT 1 FROM holder_terms WHERE ticket = ? AND known = truth", news["told"])
 
     def note_a_try(self, ticket, result):
-        """The buttons for the result appear when staff have opened the holder's number."""
+        """Records the result of a call to the ticket's holder. The buttons for the result appear
+        only after staff have revealed her phone number."""
         self.clocks.pass_s(2)
         page = self.manager.get("/counter/tell")
         for action, note in ("/counter/open", None), ("/counter/move", result):
@@ -148,7 +153,8 @@ class Recording(eighth.Recording):
 
     def seal_a_backup(self, folder):
         hub = stations.start_empty_hub(self.hub.stage).hub
-        self.hub.stage.hubs.remove(hub)  # New kiosks join the last hub of this list.
+        # This extra hub is taken off the list, because new kiosks would join the list's last hub.
+        self.hub.stage.hubs.remove(hub)
         folder.mkdir(parents=True)
         try:
             code = hub.ctl("recovery", "--anew").strip()

@@ -86,7 +86,8 @@ def list_columns(database):
 
 
 def list_declared_flags(root):
-    """A program uses the last table of options before it."""
+    """Yields each program's command-line options as declared in the sources. A program's definition
+    is taken to use the last table of options before it in its file."""
     sources = read_sources(root / "src").values()
     macros = dict(macro for text in sources for macro in
                   re.findall(r"^#define (\w*OPTION\w*) ((?:.*\\\n)*.*)", text, re.M))
@@ -101,7 +102,8 @@ def list_declared_flags(root):
 
 
 def list_launcher_flags(root):
-    """They are in the part of a command's help that precedes its explanation."""
+    """Yields the launcher's options. They are in the part of a command's help that precedes its
+    explanation."""
     launcher = (root / "yizhan").read_text("utf-8")
     usage = re.search(r"^usage: \./yizhan.*?^TEXT", launcher, re.M | re.S)
     for command, rest in re.findall(r"^  ([a-z]+)(.*?)(?:  |$)", usage[0], re.M):
@@ -110,7 +112,8 @@ def list_launcher_flags(root):
 
 
 def read_record():
-    """Returns the release of each name."""
+    """Returns a dict from each name in the file RECORD, as (scope, name), to the release under
+    which it is listed."""
     names, release = {}, None
     for line in RECORD.read_text("utf-8").splitlines():
         scope, colon, words = line.partition(": ")

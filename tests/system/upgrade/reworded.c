@@ -25,7 +25,8 @@ void make_wordings(struct arena *arena)
     }
 }
 
-/* Overwrites a part of the program's own table, wherever the linker has put it. */
+/* Overwrites a part of the program's constant table of messages, after making its memory pages
+ * writable. */
 static void write_table(const void *part, const void *texts, size_t size)
 {
     volatile union {

@@ -1,12 +1,13 @@
-"""`test_additions.py FOLDER`: the added words, the groups, the canteens and the evacuation of the
-seventh release keep their meaning with today's programs. make_bcb53ca8.py describes the data."""
+"""`test_additions.py FOLDER`: checks that data recorded by release bcb53ca8 keeps its meaning with
+today's programs: text added to requests, groups, canteens and an evacuation. make_bcb53ca8.py
+describes the data."""
 
 import datetime
 import re
 
 from kept import FACTS, KeptTest
 
-import ending  # kept knows where these are
+import ending  # Importing `kept` has put these modules on the search path.
 from plain_client import Client
 from stage import wait_until
 from system.upgrade.users import HUB_OPTIONS, expect, sign_in, submit, text
@@ -77,7 +78,7 @@ class AdditionsTest(KeptTest):
     def go_to(self, moment):
         clocks = self.stage.clocks
         clocks.pass_s(clocks.seconds_until(datetime.datetime.fromisoformat(moment + "+08:00")))
-        self.hub.enrol()  # This wakes the hub.
+        self.hub.enrol()  # This command wakes the hub, which then sees the new time.
         self.manager = sign_in(self.hub, *FACTS["manager"])
 
     def has_alert(self, elder):
@@ -85,7 +86,9 @@ class AdditionsTest(KeptTest):
         return any(elder["name"] in row and "还没报平安" in row for row in rows)
 
     def the_evacuation_pauses_care_for_a_week(self):
-        """Her neighbour is reached today, and then misses the same morning calls."""
+        """Checks that an evacuated resident's missed morning calls raise no alert for a week. For
+        comparison, her neighbour is reached today, and then gets an alert for missing the same
+        calls."""
         neighbour = FACTS["elders"]["not_called"]
         expect(self.manager.get(LEDGER + "response/one/" + EVACUATED["id"]), "已转移")
         submit(self.manager, self.manager.get(LEDGER + "care/enter/" + neighbour["id"]),

@@ -1,12 +1,12 @@
-"""`test_all_updates.py FOLDER`: counts the clicks with which a manager takes all updates of a
-station that has every programme."""
+"""`test_all_updates.py FOLDER`: counts the clicks with which a manager applies all content updates
+at a station that has every programme."""
 
 import os
 import subprocess
 
 from kept import KeptTest
 
-import ending  # kept knows where these are
+import ending  # Importing `kept` has put these modules on the search path.
 from pages import Clerk, PageTest
 from stage import BIN, ROOT, wait_until
 from system.upgrade.updating import Manager
@@ -23,7 +23,8 @@ class AllUpdatesTest(KeptTest, PageTest):
         browser.follow(f"#reminders .updates a[href$='={self.station}']")
 
     def go_to_review(self, browser):
-        """She types each place that an update asks for, and ticks a day where it asks for days."""
+        """Fills in the page of content updates and goes on to the review. The manager types each
+        location that an update asks for, and ticks a day where it asks for days."""
         browser.run("""for (const one of document.querySelectorAll("[name$='.where']"))
                            one.value ||= '活动室'""")
         for name in browser.value("""[...document.querySelectorAll("[name$='.days.3']")]
@@ -33,7 +34,8 @@ class AllUpdatesTest(KeptTest, PageTest):
         browser.follow(".proposal .primary")
 
     def take_all(self, station, form):
-        """Returns the browser, on the record of the publication, and that publication."""
+        """Applies all of the station's content updates in a browser. Returns the browser, which
+        then shows the publication's record, and that publication."""
         self.station = station
         clerk = Clerk(self.hub, "qin", "head", None)
         manager = Manager(self.hub, (clerk.badge, clerk.pin), station)
@@ -66,7 +68,8 @@ class AllUpdatesTest(KeptTest, PageTest):
         return browser, made
 
     def test_a_station_of_the_wizard(self):
-        """Its content is made from what the wizard of 110ee341 shipped."""
+        """This station's content is made from the examples that the setup wizard shipped in commit
+        110ee341."""
         folder = os.path.join(self.stage.folder, "wizard")
         subprocess.run([os.path.join(BIN, "test_content_updates"), folder], check=True, cwd=ROOT)
         self.hub = self.stage.start_hub(content=folder, counter=True)

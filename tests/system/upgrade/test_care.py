@@ -13,7 +13,7 @@ import re
 
 from kept import KEPT, KeptTest
 
-import ending  # kept knows where these are
+import ending  # Importing `kept` has put these modules on the search path.
 from system.upgrade.users import expect, sign_in, submit, text
 
 RECORDED = pathlib.Path(__file__).with_name("care.json")
@@ -33,7 +33,8 @@ class CareTest(KeptTest):
                        re.search(r"^\s+(\d{6})$", said, re.MULTILINE)[1])
 
     def read_alerts(self, client):
-        """For each station, the residents' numbers with the words of their alerts."""
+        """Returns, for each station, the text of each care alert by the resident's number in the
+        register."""
         alerts = {}
         for station in STATIONS:
             page = expect(client.get("/counter/ledger/care/alerts?station=" + station), "要去看看的")
@@ -45,7 +46,8 @@ class CareTest(KeptTest):
         return alerts
 
     def read_figures(self, hub):
-        """Last month's figures about care: the value of each grid, and then the total."""
+        """Returns, for each station, last month's statistics about care: each one's value for each
+        area (grid), and then its total."""
         figures = {}
         path = os.path.join(self.stage.folder, "october.csv")
         for station in STATIONS:
@@ -74,7 +76,8 @@ class CareTest(KeptTest):
         self.assertEqual(shown, recorded[os.path.basename(KEPT)])
         self.assertEqual(hub.stop(), 0)
         self.assertIn("equal to the live tables", hub.ctl("rebuild"))
-        # A hub that has run long enough has also entered the release's last 没联系上 in the care file.
+        # New "unreached" (没联系上) entries are ignored: a hub that has run long enough adds the
+        # release's last such result to the care file.
         kept = [entry for entry in hub.rows(ENTRIES)
                 if entry in entries or entry["result"] != "unreached"]
         self.assertEqual((kept, hub.rows(SNAPSHOTS)), (entries, snapshots))

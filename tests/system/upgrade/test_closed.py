@@ -1,9 +1,10 @@
-"""`test_closed.py FOLDER`: the closures, the taken care case and the stopped card of the sixth
-release keep their meaning with today's programs. make_980583e1.py describes the data."""
+"""`test_closed.py FOLDER`: checks that data recorded by release 980583e1 keeps its meaning with
+today's programs: the closures, a care alert that staff have taken, and a blocked card.
+make_980583e1.py describes the data."""
 
 from kept import FACTS, KeptTest
 
-import ending  # kept knows where these are
+import ending  # Importing `kept` has put these modules on the search path.
 from ledger_forms import fill
 from system.upgrade.users import expect, sign_in, submit
 

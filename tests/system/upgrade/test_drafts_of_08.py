@@ -1,13 +1,13 @@
-"""`test_drafts_of_08.py FOLDER`: release 0.8 kept one draft for all of a member's changes. That
-draft stays whole and keeps its date. Neither it nor a planned publication goes out with another
-page's change."""
+"""`test_drafts_of_08.py FOLDER`: release 0.8 kept one draft for all of a staff member's content
+changes. After the upgrade, that draft stays whole and keeps its start date. Neither it nor a
+planned publication is published along with a change made on another page."""
 
 import datetime
 import json
 
 from kept import FACTS, KeptTest
 
-import ending  # kept knows where these are
+import ending  # Importing `kept` has put these modules on the search path.
 from stage import wait_until
 from system.upgrade.updating import Manager, read_content
 from system.upgrade.users import expect, publish, submit
@@ -20,7 +20,8 @@ DAY = datetime.datetime.fromisoformat(WORK["planned_day"] + "T00:00+08:00")
 
 class DraftsTest(KeptTest):
     def store_draft(self, hub):
-        """The row has the form that the hub of 0.8 writes after two forms and a first day."""
+        """Inserts a content draft as the hub of 0.8 writes it after a staff member has saved two
+        forms and set the day on which they take effect."""
         member = hub.rows("SELECT id FROM member WHERE station = ? AND role = 'head'",
                           STATION)[0]["id"]
         content = read_content(hub)
@@ -48,7 +49,7 @@ class DraftsTest(KeptTest):
         self.assertEqual(hub.rows("SELECT * FROM draft"), recorded)
         self.assertEqual(read_content(hub)[PAGE], before[PAGE])
         self.stage.clocks.pass_s(self.stage.clocks.seconds_until(DAY) + 9 * 3600)
-        hub.enrol()  # This wakes the hub.
+        hub.enrol()  # This command wakes the hub, which then sees the new time.
         wait_until(lambda: read_content(hub)[PAGE].get("line") == "还没想好", "the draft's day")
         self.assertEqual([read_content(hub)[CLASS][key] for key in ("where", "bring", "starts")],
                          ["东屋", "纸笔", "15:30"])

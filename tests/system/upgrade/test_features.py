@@ -1,6 +1,6 @@
-"""`test_features.py FOLDER`: the data of a release holds every feature, and its badges, cards,
-drafts and encrypted personal data work with today's programs. The first release had none of these
-but the personal data, so this test begins with the second."""
+"""`test_features.py FOLDER`: checks that the data recorded by a release covers every feature, and
+that its badges, cards, drafts and encrypted personal data work with today's programs. The oldest
+recording, of 6ec1134, has none of these but the personal data, so it is not tested here."""
 
 import os
 import re
@@ -9,7 +9,7 @@ import unittest
 
 from kept import FACTS, IS_ON_POSTGRES, KEPT, KeptTest
 
-import database  # kept knows where these are
+import database  # Importing `kept` has put these modules on the search path.
 import ending
 from pages import Form
 from sealed import find_in_clear
@@ -18,21 +18,25 @@ from stage import wait_until
 # A hub never writes these tables.
 KIOSK_TABLES = {"alarm_name", "board", "desk_copy", "desk_slip", "use_open", "vault_key",
                 "vault_reader", "vault_row"}
-# This table has rows only in the middle of a transfer.
+# This table has rows only in the middle of a data transfer, so it is empty in every recording.
 TRANSFER_TABLE = "stage"
-# From version 0.7 on, the hub files a sensor's task even at a station whose kiosks are retired,
-# so none waits in its data. The four archives before that have rows in this table.
+# Collects the tables that are rightly empty in a release's recorded data. From version 0.7 on, the
+# hub files a sensor's task even at a station whose kiosks are retired, so none waits in
+# sensor_unfiled. The four archives before that have rows in it.
 UNUSED_TABLES = {"sensor_unfiled"} if "additions" in FACTS else set()
-# From 0.8 on, a look is recorded only at an overdue loan with a phone number. The data has none.
+# From 0.8 on, loan_look gets a row only when staff view an overdue loan with a phone number. The
+# recorded data has no such loan.
 UNUSED_TABLES |= {"loan_look"} if FACTS["commit"] in ("e2723c1e", "eb97a5e2") else set()
-# Version 0.9 keeps a booking's news in holder_terms, and nothing else in its data makes such a row.
+# Version 0.9 keeps the changes that a booking's holder must be told of in holder_terms, and nothing
+# else in its recorded data adds a row to staff_item.
 UNUSED_TABLES |= {"staff_item"} if FACTS["commit"] == "eb97a5e2" else set()
 FILED_ONLINE = FACTS["request_slip"].rsplit("/T/", 1)[1].split(".")[0]
 YEAR_S = 365 * 86400
 
 
 def count_rows(path, kind):
-    """Rows by table or by view, read without an upgrade."""
+    """Returns the row count of each table or of each view, as `kind` says. The database is read
+    directly, so it is not upgraded."""
     if database.url_in(path):
         sql = ("SELECT %sname AS name FROM pg_%ss WHERE schemaname = 'yizhan'" % (kind, kind))
     else:
@@ -51,7 +55,8 @@ class FeaturesTest(KeptTest):
         at_hub = count_rows(self.bring_hub().db, "table")
         at_kiosk = count_rows(
             shutil.copy(os.path.join(KEPT, "kiosk", "kiosk.db"), self.stage.folder), "table")
-        kiosk_tables = KIOSK_TABLES & set(at_kiosk)  # those that the release had
+        # Only the kiosk tables that the release already had are checked.
+        kiosk_tables = KIOSK_TABLES & set(at_kiosk)
         self.assertEqual({name for name, n in at_hub.items() if n == 0},
                          kiosk_tables | UNUSED_TABLES | {TRANSFER_TABLE})
         self.assertEqual([name for name in kiosk_tables if at_kiosk[name] == 0], [])
@@ -75,7 +80,8 @@ class FeaturesTest(KeptTest):
         self.assert_personal(clerk.ask("/counter/open", {"ticket": FILED_ONLINE})[1])
 
     def test_search_after_upgrade_and_restore(self):
-        """The hub indexes the old records, and a backup brings back the same results."""
+        """Checks that the upgraded hub indexes the old records for search, and that the search
+        gives the same results after a backup and restore."""
         def search():
             clerk = Form(hub.start().url)
             clerk.ask("/counter")
@@ -91,10 +97,11 @@ class FeaturesTest(KeptTest):
         copy = os.path.join(self.stage.folder, "copy.db")
         requests, residents = found = search()
         self.assertIn("matter/" + FILED_ONLINE, requests)
-        # Requests with only her surname may follow the residents.
+        # Requests that match only the surname may follow the residents in the results.
         self.assertEqual(["resident/" in link for link in residents],
                          [True] * 3 + [False] * (len(residents) - 3))
-        if IS_ON_POSTGRES:  # test_programs.py restores there, and no file here has the data.
+        # On PostgreSQL, test_programs.py covers restores, and no local file has the data.
+        if IS_ON_POSTGRES:
             return
         hub.ctl("backup", copy)
         hub.stop()
@@ -104,7 +111,8 @@ class FeaturesTest(KeptTest):
 
     @unittest.skipIf(IS_ON_POSTGRES, "no hub takes part")
     def test_kiosk_without_its_hub(self):
-        """The badge signs in and opens the kiosk's own encrypted copy; the card is known."""
+        """Checks that, without its hub, the upgraded kiosk signs a staff badge in, decrypts its own
+        copy of a request's personal data, and recognises a recorded card."""
         kiosk = self.bring_kiosk(self.bring_hub()).start()
         self.assertEqual(self.sign_in(kiosk, *FACTS["badge"]).screen, "desk")
         kiosk.scan_until(FACTS["request_slip"], lambda tree: tree.has("move.take"))
@@ -119,7 +127,8 @@ class FeaturesTest(KeptTest):
 
     @unittest.skipIf(IS_ON_POSTGRES, "the kiosk has the draft; test_held.py publishes at the hub")
     def test_publication_and_draft(self):
-        """The tile that was hidden stays hidden, and the draft can still be published."""
+        """Checks that the menu tile that the old release hid stays hidden, and that its draft can
+        still be published."""
         kiosk = self.bring_kiosk(self.bring_hub().start()).start()
         kiosk.wait_handed_over()
 
@@ -138,7 +147,8 @@ class FeaturesTest(KeptTest):
                    "the tiles in the draft's order")
 
     def test_years_later(self):
-        """The hub still takes the kiosk's ops, and its tables still follow from its ops."""
+        """Checks that three years after the recording the hub still accepts the kiosk's unsent ops,
+        and that replaying its ops still gives its tables."""
         self.stage.clocks.pass_s(3 * YEAR_S)
         hub = self.bring_hub().start()
         self.bring_kiosk(hub).start().wait_handed_over()

@@ -22,7 +22,8 @@ struct old_kiosk {
     unsigned char nonce[NONCE_SIZE];
 };
 
-/* The caller releases the answer. */
+/* Passes one HTTP request to the hub, and checks its status. Returns the JSON response, which the
+ * caller releases. */
 static json_t *send_request(struct test_hub *hub, struct hub_request request, int expected_status)
 {
     SCOPED_ARENA arena = {};
@@ -95,7 +96,9 @@ static void test_first_release_is_served(struct old_kiosk *kiosk)
     CHECK(wire_int(json_object_get(answer, "cursor"), "seq", -1) >= 0);
 }
 
-/* `members` are added to the request, whose cursor is that of `earlier`, which is released. */
+/* Syncs as the old kiosk, with the JSON `members` added to the request, and returns the hub's
+ * response. The feed cursor is taken from the response `earlier`, which is released and may be
+ * NULL. */
 static json_t *sync_with(struct old_kiosk *kiosk, json_t *earlier, const char *members)
 {
     const json_t *cursor = json_object_get(earlier, "cursor");
@@ -128,7 +131,8 @@ static bool mentions(json_t *answer, const char *text)
     return is_there;
 }
 
-/* Those kiosks show what they hold to anybody who types the number. */
+/* The feed must omit staff's replies to requests, because kiosks of release 6ec1134 show what they
+ * hold to anybody who types the ticket's number. */
 static void test_the_feed_has_no_replies_and_no_content(struct old_kiosk *kiosk)
 {
     struct store *hub = kiosk->hub->store;
@@ -152,7 +156,8 @@ static void test_the_feed_has_no_replies_and_no_content(struct old_kiosk *kiosk)
     }
 }
 
-/* Such a kiosk would print a slip again from an answer that lacks the details. */
+/* The hub must refuse a ticket look-up (/v1/ask) from a kiosk of release 6ec1134, because that
+ * kiosk would reprint a slip from a response that lacks the details. */
 static void test_a_question_about_a_ticket_is_refused(struct old_kiosk *kiosk)
 {
     struct session_keys keys = {};
@@ -171,7 +176,8 @@ static void test_a_question_about_a_ticket_is_refused(struct old_kiosk *kiosk)
     json_decref(send_request(kiosk->hub, request, 400));
 }
 
-/* Without the list of ops, a kiosk up to release 0.8 offers no emergency button. */
+/* The hub must send its list of accepted op kinds. Without "sos" in it, a kiosk up to release 0.8
+ * offers no emergency button. */
 static void test_the_list_of_ops_arrives(struct old_kiosk *kiosk)
 {
     CHECK(mentions(sync_with(kiosk, nullptr, ""), " sos "));

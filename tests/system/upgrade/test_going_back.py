@@ -15,7 +15,7 @@ from unittest import mock
 
 from kept import FACTS, IS_ON_POSTGRES, KeptTest
 
-import database  # kept knows where these are
+import database  # Importing `kept` has put these modules on the search path.
 import ending
 import stage
 from plain_client import Client
@@ -26,7 +26,8 @@ from system.upgrade.users import HUB_OPTIONS, expect, report_by_poster, submit
 OLDER_BIN = os.environ.get("YIZHAN_OLDER_BIN", stage.BIN)
 WORDS, LINE, PLANNED_LINE = "坑在井盖旁边", "今天的说法", "明天的说法"
 UNMENDED = "an older release left out"
-# Each of these has a column of the table `op`, a text in it, and the text's disguise.
+# Each entry has a column of the table `op`, a text in it, and a replacement that makes the op look
+# like one of a later release.
 DISGUISES = (("kind", "add_words", "later_words"), ("body", '"key":"line"', '"key":"later_line"'))
 
 
@@ -35,7 +36,8 @@ def count_checks(hub):
 
 
 class NoRebuildTest(KeptTest):
-    """A hub serves no alarm while it rebuilds, so it does that only for a reason."""
+    """A hub handles no alarms while it rebuilds its tables from the ops, so it must rebuild only
+    when that is necessary."""
 
     def test_the_first_upgrade_of_a_hub_that_was_once_restored(self):
         hub = self.bring_hub()
@@ -67,7 +69,8 @@ class GoingBackTest(KeptTest):
         self.link = report_by_poster(self.hub, FACTS["poster"], {})
         self.ticket = self.link.removeprefix("/T/").split(".")[0]
         phone = Client(self.hub.port)
-        phone.follow = lambda page: page  # It would be led to the public address.
+        # Redirects are not followed, because they lead to the hub's public address.
+        phone.follow = lambda page: page
         submit(phone, phone.get(self.link), 'value="add_words"', {"words": WORDS}, self.link)
         self.sign_in_manager().edit_form("come-by", {"f.line": LINE})
         self.plan_line()
@@ -111,7 +114,8 @@ class GoingBackTest(KeptTest):
             self.leave_older_traces()
 
     def leave_older_traces(self):
-        """The older hub notes its own version. A copy from before the upgrade has no newer one."""
+        """Changes the table `meta` as an older release's hub would have left it. That hub records
+        its own version, and a backup restored from before the upgrade names no newer release."""
         self.hub.execute("UPDATE meta SET value = '0.9.0+20270108.201535/57'"
                          " WHERE key = 'feed_release'")
         self.hub.execute("DELETE FROM meta WHERE key = 'checked_restore'")
@@ -119,7 +123,8 @@ class GoingBackTest(KeptTest):
             self.hub.execute("DELETE FROM meta WHERE key LIKE 'newest_release%'")
 
     def restore_and_finish_request(self):
-        """Nobody could add words to the request after this."""
+        """Restores the backup, and has staff refuse the request. After that, adding text to the
+        request would no longer be allowed."""
         self.hub.ctl("restore", self.copy)
         self.assertEqual(len(self.list_parked()), 1)
         self.hub.ctl("request", self.ticket, "refuse", "--by", "sun", "--note", "不归驿站管")
@@ -145,7 +150,9 @@ class GoingBackTest(KeptTest):
         self.assertEqual(count_checks(self.hub), checks)
 
     def test_a_rebuild_by_the_older_release(self):
-        """The format is the same, so nothing is restored. The words have a body that is too new."""
+        """Simulates a rebuild by an older release with the same database format, so nothing is
+        restored. That release parks the op that added text to the request (stores it without
+        effect), because its body is too new."""
         with self.gone_back():
             self.hub.execute("UPDATE op SET code = 'parked', reason = 'bad_body', ticket = NULL"
                              " WHERE kind = 'later_words'")
@@ -192,7 +199,9 @@ class GoingBackTest(KeptTest):
             self.hub.execute("DROP TABLE listed")
 
         def test_nothing_was_parked(self):
-            """Only the file beside the database shows that a newer release has served."""
+            """The older release has parked (stored without effect) no op, so only the file
+            hub.db.release shows that a newer release has run. The newer release's content edit must
+            still come back."""
             self.go_back_without_parking()
             self.list_as_published()
             self.hub.start()
@@ -205,7 +214,8 @@ class GoingBackTest(KeptTest):
             self.assertIn(LINE, self.read_line())
 
         def test_the_older_hub_never_ran(self):
-            """If the format is the same, the older release can restore a newer one's backup."""
+            """The older release only restores a backup of the newer one, which it can if the
+            database format is the same, and its hub is never started."""
             self.go_back_without_parking()
             self.list_as_published()
             (last,), = (row.values() for row in database.rows(
@@ -222,7 +232,9 @@ class GoingBackTest(KeptTest):
             self.assertIn(LINE, self.read_line())
 
         def test_a_grid_that_was_found_later_stays(self):
-            """The hub writes the grid of a card's door into a verdict that the journal has."""
+            """The hub may learn a request's area (grid) later, from the address saved on a card,
+            and then updates a verdict that the journal already has. The database's area must
+            survive, rather than the journal's."""
             self.go_back_without_parking()
             for path, grid in (self.hub.db, "g2"), (self.hub.db + ".journal", "g10"):
                 database.execute(path, "UPDATE op SET data = json_set(data, '$.next', ?)"
@@ -307,7 +319,9 @@ class GoingBackTest(KeptTest):
             self.assertEqual(self.list_parked() + self.list_additions(), [])
 
         def test_a_kiosks_words_need_their_proof(self):
-            """The release's kiosk has added words to one request. Its token is spoilt here."""
+            """In the recorded data, a kiosk has added text to one request. When that op is parked
+            and later applied again, it must be accepted with its slip's token, and refused if the
+            token is corrupted."""
             for token, code in ('"token":"', "accepted"), ('"token":"A', "refused"):
                 self.assertEqual(self.hub.stop(), 0)
                 for path in self.list_other_files():

@@ -1,5 +1,6 @@
-"""`test_held.py FOLDER`: what people and other systems hold from a release works with today's hub.
-The third release is the first with keys, posters, sensors, channels and content from the web."""
+"""`test_held.py FOLDER`: checks that the keys, links and other things that people and systems hold
+from an old release still work with today's hub. Release 78d5200c is the first recorded with API
+keys, posters, sensors, messaging channels and content made on the web."""
 
 import base64
 import fcntl
@@ -11,7 +12,7 @@ import urllib.error
 
 from kept import FACTS, HAS_PLAIN_TEXTS, KeptTest
 
-import ending  # kept knows where these are
+import ending  # Importing `kept` has put these modules on the search path.
 from messaging_server import sign_webhook
 from plain_client import Client
 from stage import PATIENCE_S, wait_until
@@ -24,8 +25,8 @@ WEB_MADE = FACTS["web_made"]
 
 class HeldTest(KeptTest):
     def start_hub(self):
-        """The hub's monotonic clock also goes on from the recording. Logins follow that clock if
-        the machine has not been restarted since."""
+        """Starts the hub, with its monotonic clock also continuing from the recording. Logins
+        expire by that clock if the machine has not been restarted since."""
         clocks = self.stage.clocks
         passed_s = FACTS["rising_s"] + 60 - clocks.rising_now()
         clocks.pass_s(passed_s, -passed_s)
@@ -104,7 +105,8 @@ class LinksTest(HeldTest):
         kiosk.wait_handed_over()
         for kind, words in (("series", "新手机课堂"), ("request", "新借轮椅"), ("page", "新办卡")):
             def visit():
-                """A visit keeps the content with which it began."""
+                """Each try is a new visit, because a visit keeps the content with which it
+                began."""
                 shown = kiosk.tap("menu." + WEB_MADE[kind]).text()
                 kiosk.end_visit()
                 return words in shown
@@ -177,7 +179,8 @@ class MessagesTest(HeldTest):
         self.assertEqual(push(self.hub, source["path"], report, headers), "ok")
 
     def a_sensor_alarms_every_channel(self):
-        """The release's last alarm is over, and stays so when the platform repeats its push."""
+        """Checks that a new sensor report raises an alarm on every recorded messaging channel. The
+        release's last alarm is over, and stays so when the sensor platform repeats its report."""
         path, before = FACTS["sources"]["aep"]["path"], self.count("alarm")
         self.assertEqual(push(self.hub, path, FACTS["alarm_report"]), "ok")
         self.assertEqual(self.count("alarm"), before)
@@ -191,7 +194,8 @@ class MessagesTest(HeldTest):
                                          PATIENCE_S)
         self.expect_template("aliyun", "staff_alarm", FACTS["manager_phone"], "烟感报警")
         self.stage.clocks.pass_s(71)  # One phone gets only one call a minute.
-        # This provider serves the other station. The command also wakes the hub.
+        # Tencent serves only the other station, so it is tested with a command. That command also
+        # wakes the hub.
         self.hub.ctl("channel", "test", "tencent", "--phone", "13900000003", "--template",
                      "staff_alarm")
         self.expect_template("tencent", "staff_alarm", "13900000003")

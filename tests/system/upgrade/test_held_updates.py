@@ -1,12 +1,12 @@
-"""`test_held_updates.py FOLDER`: taking all updates of the third release's content defeats neither
-a scheduled change nor a system that files requests."""
+"""`test_held_updates.py FOLDER`: checks that applying all updates to the content of release
+78d5200c breaks neither a scheduled change nor an outside system that files requests by the API."""
 
 import datetime
 import urllib.error
 
 from kept import FACTS, KeptTest
 
-import ending  # kept knows where these are
+import ending  # Importing `kept` has put these modules on the search path.
 from stage import wait_until
 from system.upgrade.updating import Manager, read_content
 from system.upgrade.users import call_api, expect, submit

@@ -6,7 +6,7 @@ import re
 
 from kept import FACTS, KeptTest
 
-import ending  # kept knows where these are
+import ending  # Importing `kept` has put these modules on the search path.
 import stations
 from clocks import BEIJING
 from system.upgrade.updating import Manager, read_content
@@ -91,7 +91,7 @@ class HolidaysTest(KeptTest):
         review = expect(submit(manager.client, review, 'data-part="publish"'), "“微课堂”有1个预约会被取消")
         expect(review, "取消的场次：2月12日")
         self.assertEqual(read_content(self.hub), before)
-        for _ in range(2):  # a double click
+        for _ in range(2):  # The form is sent twice, as by a double click.
             expect(submit(manager.client, review, 'data-part="publish"'), "已发布")
         changed = {name for name, one in read_content(self.hub).items() if one != before.get(name)}
         self.assertEqual({name for name in changed if "origin/" not in name}, {"calendar/2027"})

@@ -1,12 +1,13 @@
-"""`test_later.py FOLDER`: the work that was under way with the features of the fourth release goes
-on with today's hub. On PostgreSQL there are two lots of it, from before and after the move."""
+"""`test_later.py FOLDER`: checks that work that was under way with the features added in release
+110ee341 can be continued with today's hub. On PostgreSQL there are two sets of such work, from
+before and after the move to PostgreSQL."""
 
 import unittest
 
 from kept import FACTS, IS_ON_POSTGRES, KeptTest
 from test_held import HeldTest
 
-import ending  # kept knows where these are
+import ending  # Importing `kept` has put these modules on the search path.
 from plain_client import Client
 from system.upgrade.users import call_api, expect, sign_in, submit, text
 
@@ -32,7 +33,8 @@ class LaterTest(HeldTest):
 
     def the_partner_finishes_the_job(self, work):
         phone, link = Client(self.hub.port), work["job_link"]
-        phone.follow = lambda page: page  # It would be led to the public address.
+        # Redirects are not followed, because they lead to the hub's public address.
+        phone.follow = lambda page: page
         page = expect(phone.get(link), work["job_words"])
         submit(phone, page, 'value="job_finish"', {"move": "job_finish", "note": "换好了"}, link)
         self.assertEqual(self.hub.report("job", ticket=work["job"])[0]["state"], "finished")
@@ -41,7 +43,8 @@ class LaterTest(HeldTest):
         expect(self.open_request(work["passed"]), work["job_words"])
         request = call_api(self.hub, FACTS["api_key"], "/requests/" + work["passed"])
         step = request["history"][1]
-        # Later releases tell staff that the other system reads the note.
+        # Releases after 110ee341 tell staff that the outside system can read the transfer's note,
+        # so only that release's note is withheld as personal.
         self.assertEqual((step["step"], step.get("note"), step.get("note_is_personal")),
                          ("transfer", None, True) if FACTS["commit"] == "110ee341"
                          else ("transfer", work["job_words"], None))

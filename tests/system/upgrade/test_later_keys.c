@@ -1,4 +1,5 @@
-/* A stored edit of an older kiosk lacks the keys that its hub withheld from it. */
+/* Tests content edits from an older kiosk, whose copy of an object lacks the newer keys that the
+ * hub withheld from it. The missing keys must not make the edit clash. */
 #include "core/content/diff/edit.h"
 #include "support/check.h"
 

@@ -14,7 +14,8 @@ import names
 from names import ROOT
 
 BIN = Path(os.environ["YIZHAN_BIN"])
-# compatibility.md must explain each of these.
+# Names that a release had and today's programs have dropped. compatibility.md must explain each of
+# them.
 DROPPED = {("webhook type", "care.taken")}
 
 
@@ -41,7 +42,9 @@ def list_working_columns():
 
 
 def list_working_webhooks():
-    """The types about an alarm, a request or a care alert are put together from several words."""
+    """Returns those webhook types and fields of the manual that the sources still contain. A type
+    about an alarm, a request or a care alert is put together from several string literals, so its
+    parts are looked for."""
     words = names.list_literals(*(ROOT / "src/features" / folder
                                   for folder in ("escalation", "health", "notifications")),
                                 ROOT / "src/core/domain")

@@ -1,12 +1,12 @@
-"""`test_planned.py FOLDER`: what was open or planned at a hub of the fifth or a later release
-goes on with today's programs. make_8f451ba1.py describes the data."""
+"""`test_planned.py FOLDER`: checks that what was open or planned at a hub of release 8f451ba1 or
+later goes on with today's programs. make_8f451ba1.py describes the data."""
 
 import datetime
 import re
 
 from kept import FACTS, KeptTest
 
-import ending  # kept knows where these are
+import ending  # Importing `kept` has put these modules on the search path.
 from stage import wait_until
 from system.upgrade.updating import Manager, read_content
 from system.upgrade.users import call_api, expect, sign_in, submit, text
@@ -17,7 +17,8 @@ IS_SHUT_ON_FRIDAY = "called_off" in FACTS["later"][0]
 CARE_LADDERS = "SELECT ref, began_at FROM ladder WHERE topic = 'care' ORDER BY ref"
 ALERTS = {"silent": "设备很久没测到动静", "not_called": "还没报平安", "no_reply": "电话没人接",
           "curtain": "窗帘两天没拉开", "door": "没开门", "reported": "没开门", "whistle": "已经吹哨"}
-if "turns" in FACTS["later"][0]:  # Her last entry announces an absence. Her alert is still open.
+# This resident's last care entry announces an absence, and her alert is still open.
+if "turns" in FACTS["later"][0]:
     ALERTS["door"] = "12月20日出门.*到现在还没联系上"
 
 
@@ -34,7 +35,8 @@ class PlannedTest(KeptTest):
         self.every_care_alert_is_open()
         self.the_whistle_goes_on()
         self.assertTrue(ladders)
-        self.assertEqual(self.hub.rows(CARE_LADDERS), ladders)  # None has begun again.
+        # The upgrade must not have restarted the escalation of any care alert.
+        self.assertEqual(self.hub.rows(CARE_LADDERS), ladders)
         self.the_cases_that_do_not_ring_are_ended()
         self.the_transfer_is_accepted()
         self.saved_cards_fill_in_an_errand()
@@ -49,7 +51,8 @@ class PlannedTest(KeptTest):
         self.assertIn("equal to the live tables", self.hub.ctl("rebuild"))
 
     def check_listed(self, path, **said):
-        """The words follow each elder's name, before the next name."""
+        """Checks that, on the staff page at `path`, each resident named in `said` is followed by
+        the given words before the next resident's name."""
         names = "|".join(elder["name"] for elder in ELDERS.values())
         page = read_words(self.manager.get(LEDGER + path))
         for elder, words in said.items():
@@ -133,7 +136,7 @@ class PlannedTest(KeptTest):
         self.assertEqual(read_hours(), {("8:30-17:30", "15:00")})
         day = datetime.datetime.fromisoformat(FACTS["later"][0]["planned_day"] + "T09:00+08:00")
         self.stage.clocks.pass_s(self.stage.clocks.seconds_until(day))
-        self.hub.enrol()  # This wakes the hub.
+        self.hub.enrol()  # This command wakes the hub, which then sees the new time.
         wait_until(lambda: read_hours() == {("10:00-16:00", "15:30")}, "the planned hours")
 
     def promised_times_are_kept(self):

@@ -1,5 +1,5 @@
-"""`test_publications.py FOLDER`: a release's publications replay to the same content and can be
-taken back. Its pages take merged edits."""
+"""`test_publications.py FOLDER`: checks that replaying an old release's publications gives the same
+content, that they can be taken back, and that edits to its pages can be merged."""
 
 import datetime
 import json
@@ -8,7 +8,7 @@ import pathlib
 
 from kept import KeptTest
 
-import ending  # kept knows where these are
+import ending  # Importing `kept` has put these modules on the search path.
 from stage import wait_until
 
 CONTENT = "SELECT kind, id, body FROM content ORDER BY kind, id"

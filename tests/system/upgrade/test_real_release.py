@@ -42,7 +42,8 @@ def read_content(kiosk):
 
 
 class ReleaseTest(MemberTest):
-    """It begins with a hub and two kiosks of the older release. The second is only a neighbour."""
+    """Each test begins with a hub and two kiosks of the older release. The second kiosk is only
+    there as a neighbour of the one under test."""
 
     def setUp(self):
         with mock.patch.object(stage, "CONTENT", OLDER_CONTENT):
@@ -110,7 +111,8 @@ class ReleaseTest(MemberTest):
         self.hub.ctl("load", str(folder))
 
     def revoke_badge(self):
-        """This is the last row of the feed, so the kiosk has then passed all before it."""
+        """Revokes a staff badge, and waits until the kiosk knows. The revocation is the last row of
+        the feed, so the kiosk has then also received all earlier rows."""
         self.hub.ctl("staff", "end", "--id", "zhao")
         wait_until(lambda: read(self.kiosk, "SELECT 1 FROM member WHERE id = 'zhao'"
                                             " AND is_active = 0"), "the revocation")
@@ -120,7 +122,8 @@ class ReleaseTest(MemberTest):
 
 
 class OlderKioskTest(ReleaseTest):
-    """The older release must be below the hub's minimum level."""
+    """Tests an old kiosk with today's hub. The kiosk's release must be below the hub's minimum
+    compatibility level."""
 
     def test_a_viewer_is_nobody_at_the_kiosk(self):
         self.hub.stop()
@@ -132,7 +135,8 @@ class OlderKioskTest(ReleaseTest):
         self.assertNotIn(self.kiosk.settled().screen, ("sign_in", "desk"))
 
     def is_named(self):
-        """To the technician and to the manager alike."""
+        """Returns whether the kiosk is reported as outdated. `yizhanctl doctor` and the manager's
+        start page must agree."""
         doctor = self.hub.ctl("doctor", "--lang", "zh", check=False).stdout
         today = text(expect(sign_in(self.hub, *self.head).get("/counter"), "1 号机"))
         self.assertEqual(OUTDATED in doctor, OUTDATED in today)
@@ -143,7 +147,8 @@ class OlderKioskTest(ReleaseTest):
         version = self.stage.ctl("--version").split()[1]
         file.write_bytes(sign_update.pack_update(version, "bookworm-arm64", {"x": bytes(200000)}))
         self.hub.ctl("update", "add", str(file), "--first", "demo-1")
-        self.hub.ctl("remote", "demo-1", "log", check=False)  # This ends the kiosk's long poll.
+        # Sending the kiosk any remote command ends its long poll, so that it syncs at once.
+        self.hub.ctl("remote", "demo-1", "log", check=False)
         request = pathlib.Path(self.kiosk.data, "update", "request")
         wait_until(lambda: request.exists() and request.read_text(), "the download")
         self.assertEqual((request.parent / request.read_text().split()[0]).read_bytes(),
@@ -151,7 +156,7 @@ class OlderKioskTest(ReleaseTest):
         self.hub.ctl("update", "withdraw", version)
 
     def roll_kiosk_back(self):
-        """As backup.md says."""
+        """Rolls the kiosk back as backup.md describes."""
         self.assertEqual(self.kiosk.stop(), 0)
         db = os.path.join(self.kiosk.data, "kiosk.db")
         for copy in glob.glob(db + ".v*[0-9]"):
@@ -199,7 +204,7 @@ class OlderKioskTest(ReleaseTest):
 
 class OlderHubTest(ReleaseTest):
     def roll_hub_back(self):
-        """As backup.md says."""
+        """Rolls the hub back as backup.md describes."""
         self.assertEqual(self.hub.stop(), 0)
         for copy in glob.glob(self.hub.db + ".v*[0-9]"):
             self.hub.ctl("restore", shutil.copy(copy, os.path.join(self.stage.folder, "old.db")))

@@ -1,12 +1,13 @@
-"""`test_requests.py FOLDER`: a request that a kiosk of 0.6 has filed gets the moves that 0.7 added,
-while that kiosk is offline with unsent work. The kiosk is then upgraded, and follows them."""
+"""`test_requests.py FOLDER`: a request that a kiosk of 0.6 has filed is changed at the hub by the
+actions that 0.7 added, while that kiosk is offline with unsent ops. The kiosk is then upgraded, and
+must pick up those changes."""
 
 import contextlib
 import sqlite3
 
 from kept import FACTS, KeptTest
 
-import ending  # kept knows where these are
+import ending  # Importing `kept` has put these modules on the search path.
 from plain_client import Client
 from stage import wait_until
 from system.upgrade.users import HUB_OPTIONS, expect, sign_in, submit
@@ -24,7 +25,8 @@ class RequestsTest(KeptTest):
     def test_newer_moves(self):
         hub = self.bring_hub(options=HUB_OPTIONS).start()
         manager, phone = sign_in(hub, *FACTS["manager"]), Client(hub.port)
-        phone.follow = lambda page: page  # It would be led to the public address.
+        # Redirects are not followed, because they lead to the hub's public address.
+        phone.follow = lambda page: page
         submit(phone, phone.get(SLIP), 'value="add_words"', {"words": "在三楼"}, SLIP)
         page = submit(manager, manager.get(f"/counter/ledger/contact/{TICKET}/answers"),
                       "contact.save", {"f.landmark": "market", "part": "contact.save"})

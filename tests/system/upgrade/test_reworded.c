@@ -1,5 +1,5 @@
-/* Every message is reworded, and no record changes its meaning: neither those of the releases, nor
- * those that are written meanwhile. */
+/* Rewords every translated message, and checks that no stored record changes its meaning: neither
+ * those recorded by old releases, nor those that the test writes. */
 #include <stdio.h>
 #include <string.h>
 
@@ -48,7 +48,8 @@ static void describe_records(struct store *store, struct buf *out)
     }
 }
 
-/* Returns whether the release has a ready-made note. */
+/* Checks that rewording the messages does not change this release's recorded data. Returns whether
+ * that data has a note made from one of the program's messages. */
 static bool test_release(const char *release)
 {
     char folder[FOLDER_SIZE], why[512] = "", *bytes = nullptr;
@@ -134,7 +135,8 @@ static void test_new_records(void)
     CHECK_INT(world_int(s->store, "SELECT count(*) FROM ticket_event WHERE note = '已经办好了。'"),
               2);
     set_reworded(false);
-    street_stop(s); /* The rebuild must write the same notes. */
+    /* Stopping rebuilds the tables from the ops, which must write the same notes. */
+    street_stop(s);
 }
 
 int main(void)

@@ -1,4 +1,5 @@
-/* Pages decide by what they know, whatever their messages, labels and icons are. */
+/* Tests that the pages' logic depends on data, and never on the wording of messages, on labels or
+ * on icons. */
 #include <string.h>
 
 #include "base/str.h"
@@ -95,7 +96,8 @@ static void test_an_outage_is_corrected_in_its_own_form(struct browser *head)
     CHECK_STR(field(head, "f.title"), "11月26日 8:00–12:00 3号楼停水");
     CHECK_STR(field(head, "f.outage_ends"), "12:00");
 
-    /* Her own words must not be overwritten by the next correction. */
+    /* A title that the manager types herself must not be overwritten when she next corrects the
+     * notice. */
     send_form(head, "do=post|f.outage=|f.title=停水改期，另行通知|f.title.en=");
     go(head, page);
     CHECK_STR(field(head, "f.outage"), "");

@@ -1,5 +1,6 @@
-"""`test_slips.py FOLDER`: the void slips, short codes, news and sealed backup of the ninth release
-keep their meaning with today's programs. make_eb97a5e2.py describes the data."""
+"""`test_slips.py FOLDER`: checks that data recorded by release eb97a5e2 keeps its meaning with
+today's programs: voided slips, short codes, changes that residents must be told of, and an
+encrypted backup. make_eb97a5e2.py describes the data."""
 
 import os
 import re
@@ -8,7 +9,7 @@ import unittest
 
 from kept import FACTS, IS_ON_POSTGRES, KEPT, KeptTest
 
-import ending  # kept knows where these are
+import ending  # Importing `kept` has put these modules on the search path.
 from plain_client import Client
 from system.upgrade.users import HUB_OPTIONS, expect, sign_in, text
 
@@ -42,7 +43,8 @@ class SlipsTest(KeptTest):
         self.assertNotIn(work["news"]["told"], listed)
 
     def restore_sealed(self, names, *options):
-        """Restores the backup beside these files of its hub, and returns the accounts' ids."""
+        """Restores the encrypted backup, with the old hub's files `names` copied beside it. Returns
+        the words printed by `yizhanctl staff list`, which include the accounts' ids."""
         sealed, db = os.path.join(KEPT, "sealed"), os.path.join(self.stage.folder, "hub.db")
         for name in ("backup.db", "backup.db.key.sealed", *names):
             path = os.path.join(sealed, name)

@@ -1,5 +1,5 @@
-"""`test_timetable.py FOLDER`: a release's log replays to the same bookings, also after its
-timetables have got dates."""
+"""`test_timetable.py FOLDER`: checks that replaying an old release's ops gives the same bookings,
+also after its timetables have been given dates of validity."""
 
 import datetime
 import os
@@ -9,7 +9,7 @@ import shutil
 
 from kept import KeptTest
 
-import ending  # kept knows where these are
+import ending  # Importing `kept` has put these modules on the search path.
 
 BOOKINGS = ("SELECT ticket, session, starts_at, ends_at, seats, state FROM booking"
             " WHERE starts_at < ? ORDER BY ticket")

@@ -1,11 +1,12 @@
-"""`test_update_pages.py FOLDER`: a manager decides on one update of the third release's content."""
+"""`test_update_pages.py FOLDER`: tests the pages on which a manager accepts or declines one update
+to the content of release 78d5200c."""
 
 import os
 import re
 
 from kept import KeptTest
 
-import ending  # kept knows where these are
+import ending  # Importing `kept` has put these modules on the search path.
 from pages import Clerk, PageTest
 from system.upgrade.updating import FORM, Manager, read_content
 from system.upgrade.users import expect, sign_in, text

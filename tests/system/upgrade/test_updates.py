@@ -1,5 +1,5 @@
-"""`test_updates.py FOLDER`: a release's stations take all updates of the shipped content, keep
-their own changes, bookings and figures, and take the updates back."""
+"""`test_updates.py FOLDER`: an old release's stations apply all updates of the shipped content,
+keep their own changes, bookings and statistics, and then undo the updates."""
 
 import csv
 import os
@@ -7,14 +7,14 @@ import re
 
 from kept import FACTS, KeptTest
 
-import ending  # kept knows where these are
+import ending  # Importing `kept` has put these modules on the search path.
 from system.upgrade.updating import Manager, read_content
 from system.upgrade.users import expect, text
 
 RECORDS = ("SELECT ticket, session, starts_at, ends_at, seats, state FROM booking ORDER BY ticket",
            "SELECT * FROM request ORDER BY ticket")
 ESCORT = {"request.escort"}
-LATEST = "eb97a5e2"  # Its demo station may have nothing to update.
+LATEST = "eb97a5e2"  # The latest recorded release. Its demo station may have nothing to update.
 OWN_COST = "人工免费，20 元以内的配件也免费"
 
 
@@ -25,7 +25,8 @@ class UpdatesTest(KeptTest):
             self.assertTrue(rows == before[name], name)
 
     def read_figures(self):
-        """Returns the numbers of the street's nine tables. The first release had no figures."""
+        """Returns the numbers in the report "nine-tables" for the street office. Release 6ec1134
+        had no statistics, and gives an empty list."""
         if FACTS["commit"] == "6ec1134":
             return []
         path = os.path.join(self.stage.folder, "figures.csv")
@@ -59,8 +60,8 @@ class UpdatesTest(KeptTest):
             count = len(manager.list_waiting())
             publications, left_out = manager.take_all()
             print(f"{station}: {count} updates in {len(publications)} publications")
-            # These releases' home screen for seniors has twelve tiles, but none for reports. An
-            # update removes no tile, so it has no room for that one.
+            # These releases' home screen for seniors has twelve tiles, but none for reporting a
+            # problem. An update removes no tile, so it has no room to add that one.
             is_full = station == "demo" and FACTS["commit"].startswith(
                 ("9652cf89", "78d5200c", "110ee341", "8f451ba1", "980583e1"))
             self.assertEqual(["放不下 13 项" in one for one in left_out], [True] * is_full, left_out)
@@ -81,7 +82,8 @@ class UpdatesTest(KeptTest):
         for manager.station, publication in reversed(made):
             manager.take_back(publication)
         after = read_content(self.hub)
-        # Taking back never makes an answer less private, so these two stay personal.
+        # Undoing a publication never makes a form's answer less private, so these two questions
+        # stay personal.
         for field in before["request/escort"]["fields"]:
             if field["id"] in ("hospital", "walk"):
                 field["class"] = "personal"

@@ -6,7 +6,7 @@ import re
 from system.upgrade.users import expect, read_form, sign_in, submit, text
 
 FORM = 'name="seen"'
-PUBLICATIONS_MAX = 2  # The official holidays come alone.
+PUBLICATIONS_MAX = 2  # The official holidays are published separately from the other updates.
 
 
 class Manager:
@@ -25,7 +25,8 @@ class Manager:
         return submit(self.client, page, FORM, typed)
 
     def publish(self, review):
-        """Returns the id of the publication."""
+        """Presses the publish button on this review page, and returns the id of the new
+        publication."""
         query = "SELECT op FROM publication WHERE state = 'in_force' AND left_out = 0"
         before = {row["op"] for row in self.hub.rows(query)}
         page = submit(self.client, review, 'data-part="publish"')
@@ -39,13 +40,15 @@ class Manager:
         self.publish(submit(self.client, page, 'id="editor"', {**typed, "do": "publish"}))
 
     def take(self, page, typed=()):
-        """She approves the promises, and answers each new question."""
+        """Applies the updates on this page: approves their promises to residents, answers each new
+        setup question, and publishes. Returns the publication's id."""
         answers = {name: "活动室" for name in read_form(page, FORM)[1] if name.endswith(".where")}
         answers |= {name: "1" for name in re.findall(r'name="(f\.[^"]*\.days\.3)"', text(page))}
         return self.publish(self.send(page, {"approved": "1", **answers, **dict(typed)}))
 
     def take_all(self):
-        """Returns the publications, and the reasons for which changes were left out."""
+        """Applies all content updates. Returns the ids of the publications, and the reasons for
+        which changes were left out."""
         made, left_out = [], []
         while FORM in text(page := self.open("all")):
             if len(made) == PUBLICATIONS_MAX:

@@ -1,5 +1,6 @@
-"""What people and other systems do with a hub. The recording of a release and the tests of its data
-both use this, each with its own tree's tools on sys.path."""
+"""Helpers that use a hub as people and outside systems do. Both the scripts that record an old
+release and the tests of that data import this file, each with its own source tree's test harness on
+sys.path."""
 
 import hashlib
 import html
@@ -66,7 +67,8 @@ def read_form(page, mark):
 
 
 def submit(client, page, mark, typed=(), action=None):
-    """Sends that form with what was typed. A value in bytes is a file."""
+    """Submits the page's first form that contains `mark`, with `typed` overriding its values. A
+    value in bytes is sent as a file."""
     form, values = read_form(page, mark)
     values.update(typed)
     has_file = "enctype" in form or any(isinstance(value, bytes) for value in values.values())
@@ -103,7 +105,8 @@ def call_api(hub, key, path, body=None, once=None):
 
 
 def make_report(hub, device, **payload):
-    """A device's report, as 电信 AEP pushes it."""
+    """Returns a sensor's report as JSON, in the form in which China Telecom's IoT platform (电信
+    AEP) pushes it."""
     return json.dumps({"deviceId": device, "payload": payload,
                        "timestamp": int(hub.stage.clocks.now().timestamp() * 1000)})
 
@@ -117,7 +120,8 @@ def push(hub, path, report, headers=()):
 def report_by_poster(hub, path, typed):
     """Reports a hole in the road from a phone. Returns the path of the ticket's page."""
     phone = Client(hub.port)
-    phone.follow = lambda page: page  # It would be led to the public address.
+    # Redirects are not followed, because they lead to the hub's public address.
+    phone.follow = lambda page: page
     page = submit(phone, phone.get(path + "/road"), 'name="nonce"',
                   {"f.a.what": "hole", "f.a.passable": "yes", "join": "own", **typed},
                   path + "/road")

@@ -112,7 +112,8 @@ bool holder_send(const char *mark, const char *fields)
         return false;
     }
     phone_send(&phone, phone_find_form(&phone, mark), fields);
-    /* A phone's changes do not pass through hub_step here. */
+    /* Writes new corrections into the tickets' encrypted personal data. hub_step normally does
+     * that, but a phone's changes do not pass through it in this test. */
     if (store_begin(world.store) == OK) {
         contact_catch_up(world.store, &world.hub_keys, &contact_cost_least);
         CHECK_INT(store_commit(world.store), OK);

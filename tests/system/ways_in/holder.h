@@ -1,4 +1,5 @@
-/* The holder of a booking, with a kiosk, a phone and a desk on one store. */
+/* A test fixture for the holder of a booking: a kiosk, her phone and the staff web page, all on one
+ * database. */
 #ifndef SYSTEM_WAYS_IN_HOLDER_H
 #define SYSTEM_WAYS_IN_HOLDER_H
 
@@ -14,10 +15,11 @@ struct slip {
 };
 
 void holder_open(void);
-/* It also checks that a rebuild gives the same, and returns the test's exit status. */
+/* Closes the scene, checks that a rebuild gives the same tables, and returns the test's exit
+ * status. */
 int holder_close(void);
-/* Moves the clock to this time of a day, counted from WORLD_NOW's. Timers run, and staff sign in.
- */
+/* Moves the clock to this time on the day that is `day` days after WORLD_NOW. Due timers run, and
+ * staff sign in again. */
 void holder_set_time(int day, int hour, int minute);
 instant holder_find_time(int day, int hour, int minute);
 
@@ -25,13 +27,16 @@ instant holder_find_time(int day, int hour, int minute);
 const char *holder_make_phone(void);
 /* Returns the slip of the newest booking, which was made with this phone number. */
 struct slip holder_find_slip(const char *number);
-/* Staff book for Wang, whose child is Lele. `more` has further fields, or is "". */
+/* Staff book the session on the web page for a resident called Wang, whose child is Lele. `more`
+ * has further form fields, or is "". */
 struct slip holder_book_at_desk(const char *session, int seats, const char *more);
-/* Opens a page on the phone, past all limits on requests. */
+/* Opens a page on the phone, without being held up by any rate limit. */
 void holder_open_page(const char *address);
-/* Sends the phone's form that contains `mark`, and follows a redirect. False: there is none. */
+/* Sends the phone's form that contains `mark`, and follows a redirect. Returns false if there is no
+ * such form. */
 bool holder_send(const char *mark, const char *fields);
-/* Returns the field by which a browser proves that it sent the form with `mark` on this page. */
+/* Returns the form field "sender=NONCE" for the current phone page, where NONCE is that of its form
+ * that contains `mark`. By that field a browser later proves that it sent that form. */
 const char *holder_find_sender(const char *mark);
 /* Reads an SQL expression on the slip's row of `booking`. */
 int64_t holder_read_int(const struct slip *slip, const char *expression);

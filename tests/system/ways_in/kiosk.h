@@ -1,4 +1,4 @@
-/* A visitor at a kiosk that is its own hub. */
+/* Helpers that act as a visitor at a stand-alone kiosk, which is its own hub. */
 #ifndef SYSTEM_WAYS_IN_KIOSK_H
 #define SYSTEM_WAYS_IN_KIOSK_H
 
@@ -13,10 +13,11 @@ extern struct arena arena; /* keeps every text until the test ends */
 #define HAS(page, words) (strstr(page, words) != nullptr)
 
 const char *read_screen(void);
-/* Taps these ids, on whichever page they are, and types what begins with a digit or a capital.
- * False: one of the ids is not there. */
+/* Performs the space-separated steps in `way`. A word that begins with a digit or a capital is
+ * typed, and any other is the id of a control to tap, on whichever page it is. Returns false if one
+ * of the controls is missing. */
 bool try_to_go(const char *way);
-/* The same, but a missing id fails the test. */
+/* Like try_to_go, but a missing id fails the test. */
 void go(const char *way);
 /* Begins a visit, and scans `code` unless it is NULL. */
 void come(const char *code);

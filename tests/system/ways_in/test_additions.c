@@ -1,4 +1,5 @@
-/* A resident adds words on her phone or at a kiosk, and staff read them. */
+/* Tests that a resident can add text to her request on her phone or at a kiosk, and that staff can
+ * read it. */
 #include <string.h>
 
 #include <jansson.h>
@@ -65,7 +66,7 @@ static void begin(struct scene *s)
     world_settle(&s->home.world);
 }
 
-/* Stopping checks that a replay of the ops gives the same tables. */
+/* Ends the test's scene. That also checks that replaying the ops gives the same tables. */
 static void end(struct scene *s)
 {
     world_settle(&s->home.world);
@@ -157,7 +158,8 @@ static void test_the_mark_stays_until_staff_act(struct scene *s)
         phone_get(&s->phone, s->page);
         CHECK(phone_shows(&s->phone, text_get(LANG_ZH, MSG_ADDITION_RECEIVED)));
     }
-    /* A reply does not remove the mark of words that nobody has read. */
+    /* A staff reply does not clear the request list's flag for text that the resident has added and
+     * staff have not read. */
     phone_send(&s->phone, open_form(s), "words=Unread");
     work(s, OP_REPLY, s->ticket, ",\"note\":\"Thanks\"");
     CHECK(list_shows(s, MSG_ADDITION_MARK));
@@ -218,7 +220,9 @@ static void test_a_card_stops_announcing_a_reply_that_she_has_seen(struct scene 
     }
 }
 
-/* The form has no typed question for which the list would open its envelope. */
+/* Words that suggest a crisis, in the free note on a form's review page, must flag the request in
+ * the staff's list. That must hold although the form has no text question, for which the list would
+ * decrypt the request anyway. */
 static void test_a_crisis_in_the_note_of_a_review_page(struct scene *s)
 {
     struct test_kiosk *kiosk = &s->home.world.kiosks[0];
@@ -233,7 +237,8 @@ static void test_a_crisis_in_the_note_of_a_review_page(struct scene *s)
     world_settle(&s->home.world);
     look(&s->manager, "/requests");
     CHECK(says(&s->manager, text_get(LANG_ZH, MSG_CRISIS_MARK)));
-    /* A greeter may read the request only until a colleague has taken it. */
+    /* Desk staff (a greeter) may read the request, and so see its crisis flag, only until a
+     * colleague has taken it. */
     look(&s->greeter, "/requests");
     CHECK(says(&s->greeter, text_get(LANG_ZH, MSG_CRISIS_MARK)));
     work(s, OP_TAKE, answer.ticket, "");
@@ -292,7 +297,8 @@ static void test_a_duplicate_at_the_staffs_kiosk(struct scene *s)
     CHECK(!list_shows(s, MSG_ADDITION_MARK));
 }
 
-/* A kiosk of 0.6 shows the first of "step", "is" and "kind" as it is, and any note. */
+/* The history event for added text must have only its `kind` and an empty note, because a kiosk of
+ * 0.6 shows verbatim the first of the members "step", "is" and "kind", and also any note. */
 static void test_the_event_for_an_older_kiosk(struct scene *s)
 {
     SCOPED_BUF out = {};
@@ -301,7 +307,8 @@ static void test_the_event_for_an_older_kiosk(struct scene *s)
     CHECK(strstr(out.data, ",\"kind\":\"add_words\",\"note\":\"\"}") != nullptr);
 }
 
-/* Files a request with a phone number, and makes it the scene's. `more` has further members. */
+/* Files a request with a phone number, and makes it the scene's current ticket. `more` has further
+ * JSON members for its personal data. */
 static void file_with_phone(struct scene *s, const char *more)
 {
     struct test_kiosk *kiosk = &s->home.world.kiosks[0];
@@ -321,7 +328,8 @@ static void file_with_phone(struct scene *s, const char *more)
     s->page = FORMAT("/T/%s.%s", s->ticket, s->token);
 }
 
-/* A remark changes nothing by itself, and suggests no number to staff. */
+/* A new phone number in the text that a resident adds changes nothing by itself, and is not filled
+ * into the staff's correction form. Staff must type it. */
 static void test_staff_correct_the_phone_number(struct scene *s)
 {
     file_with_phone(s, "");
@@ -341,7 +349,8 @@ static void test_staff_correct_the_phone_number(struct scene *s)
     CHECK(reads(s, &s->handler, s->ticket, "tel:13800000203"));
 }
 
-/* Sends a correction from a kiosk without a network. `body` has its members. */
+/* Submits a resident's correction of her request at an offline kiosk. `body` has the op's JSON
+ * members, and `person` its personal data. */
 static void correct_offline(struct scene *s, const char *body, const char *person)
 {
     struct test_kiosk *kiosk = &s->home.world.kiosks[0];
@@ -357,7 +366,8 @@ static void correct_offline(struct scene *s, const char *body, const char *perso
     CHECK_INT(answer.verdict.reason, REASON_AWAITING_HUB);
 }
 
-/* The form may have lost the question meanwhile, and the kiosk has told her that it is stored. */
+/* A correction made offline may be for a question that has since been removed from the form. Staff
+ * must still see it, because the kiosk has told the resident that it is stored. */
 static void test_an_offline_correction_that_no_longer_fits(struct scene *s)
 {
     correct_offline(s, "{\"corrects\":\"lost\",\"request\":\"hazard\",\"sealed\":1}",

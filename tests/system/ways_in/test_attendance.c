@@ -1,5 +1,6 @@
-/* A visitor is checked in by her slip, number, phone and card, on the first and a later date of her
- * slip, and by each role. Staff also tick a session's list afterwards. */
+/* Tests that a visitor can be checked in by her slip, ticket number, phone number and card, on the
+ * first and a later date of her booking, and by each staff role. Staff also tick a session's list
+ * afterwards. */
 #include <string.h>
 
 #include "base/str.h"
@@ -26,7 +27,8 @@ struct held_slip {
 
 /* ---- the kiosk ---- */
 
-/* She makes a card, and books every Tuesday with it. */
+/* The visitor makes a card with her details, and uses it to book a session on every Tuesday.
+ * Returns her slip. */
 static struct held_slip book_weekly(const char *phone)
 {
     const struct intent_answer *answer = &world.app.visit.submission.answer;
@@ -94,7 +96,8 @@ static const char *search(const char *form, const char *words)
     return web_send(form, field);
 }
 
-/* The manager takes the check-in back, so that the next way finds the same booking. */
+/* Checks that the check-in was recorded. The manager then takes it back, so that the next way of
+ * checking in can use the same booking. */
 static void expect_and_undo(const struct held_slip *slip, int day, const char *way)
 {
     if (count_present(slip->programme, day) != 1) {
@@ -116,7 +119,8 @@ static void check_in_at_desk(const struct held_slip *slip, int day)
     const char *ways[] = {slip->qr, number, code, slip->phone, slip->phone + 7};
     bool is_confidential = str_equal(slip->programme, "advice");
     for (enum member_role role = MEMBER_GREETER; role <= MEMBER_HEAD; role++) {
-        /* The search of all records finds nothing confidential by a phone number. */
+        /* The last two cases are skipped for a confidential booking, because the search of all
+         * records does not find it by a phone number. */
         for (size_t i = 0; i < (is_confidential ? 8U : 10U); i++) {
             sign_in_as(role);
             const char *page = search(forms[i / 5], ways[i % 5]);
@@ -212,7 +216,8 @@ static int64_t read_figure(enum measure measure)
     return sum;
 }
 
-/* The session was full, and the slip's next date is still to come. */
+/* After a session is over, staff tick an absent visitor as having come. That must work although the
+ * session was full, and must not check in the next date on her slip. */
 static void test_ticking_the_next_day(void)
 {
     CHECK_INT(read_figure(MEASURE_EVENTS), 0);

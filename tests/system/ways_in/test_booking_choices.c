@@ -1,5 +1,5 @@
-/* What a visitor chooses when she books: her time, her company and her days. Also the names that
- * she corrects, and the limits that she meets. */
+/* Tests what a visitor chooses when she books: her time, the people who come with her, and her
+ * days. It also tests correcting names, and the limits on bookings. */
 #include "base/str.h"
 #include "core/domain/number.h"
 #include "core/domain/public_words.h"
@@ -74,7 +74,7 @@ static void test_each_way_gives_the_chosen_time(void)
     CHECK_INT(holder_read_int(&at_kiosk, MINUTES), 60);
     CHECK_INT(holder_read_int(&at_desk, MINUTES), 90);
 
-    /* Without a choice she has the earliest, by the touches that 0.7 took. */
+    /* A visitor who chooses no time gets the earliest, with the same taps as in release 0.7. */
     open_at_kiosk(session);
     at_kiosk = finish_at_kiosk(holder_make_phone());
     CHECK_INT(holder_read_int(&at_kiosk, MINUTES), 0);
@@ -96,7 +96,8 @@ static void test_a_time_that_has_gone(void)
     CHECK_INT(holder_read_int(&slip, MINUTES), 60);
 }
 
-/* test_extent.c shows how a restore leads there. */
+/* Staff must be shown when two bookings have the same time slot. That can happen after a restore,
+ * as test_extent.c shows. */
 static void test_staff_see_a_time_given_twice(void)
 {
     const char *session = name_session("barber", 6), *list = TEXT("/participants/%s", session);
@@ -200,7 +201,8 @@ static void test_correcting_a_child_s_name(void)
     CHECK(HAS(page, "Mimi") && HAS(page, "Lele") && HAS(page, "id=\"by-phone\""));
 }
 
-/* The page has no such forms, so the hub must refuse them also with the right phone number. */
+/* The phone's page has no forms to change who collects a child, so the hub must refuse such posts
+ * even with the right phone number. */
 static void test_a_phone_changes_no_collector(void)
 {
     static const char *const forms[] = {"move=entrust&who=adult", "move=entrust&who=nobody",
@@ -223,7 +225,8 @@ static void test_a_phone_changes_no_collector(void)
     CHECK_STR(holder_read_detail(&slip, "name"), "Wang");
 }
 
-/* This station's cap is 3. */
+/* A phone number's bookings of one meal on several days count as one towards its limit, which is 3
+ * open bookings at this station. */
 static void test_meals_count_once(void)
 {
     const char *number = holder_make_phone();
@@ -361,7 +364,7 @@ static void test_a_scan_on_a_staff_phone(void)
     (void)web_send("value=\"check_in\"", "");
     CHECK_INT(holder_read_int(&slip, "state = 'checked_in'"), 1);
 
-    /* After work the phone is her own again. */
+    /* Once the staff login has expired, scanning the slip opens the resident's own page again. */
     world_wait(&world, (int64_t)DAY_S * 1000);
     page = web_visit(scan);
     CHECK_STR(page, TEXT("%s?own=1", slip.link));

@@ -1,6 +1,6 @@
-/* The holder of a slip corrects an answer at the kiosk and on her phone, and staff see it. Whoever
- * holds the slip may have found it, so every page on the way is searched for stored personal
- * answers. */
+/* The holder of a slip corrects one of her form answers at the kiosk and on her phone, and staff
+ * see it. Whoever holds the slip may have found it, so every page on the way is checked for leaks
+ * of stored personal answers. */
 #include <jansson.h>
 
 #include "base/str.h"
@@ -82,7 +82,8 @@ static const char *get_field(const struct phone_in *call, const char *name)
     return TEXT("%.*s", (int)strcspn(value, "&"), value);
 }
 
-/* A phone offers no form with such personal questions, so the kiosk files these answers. */
+/* Files a request with these form fields and this phone number, and returns its slip. It is filed
+ * at the kiosk, because a phone offers no form with such personal questions. */
 static struct slip file(const char *form, const char *fields, const char *number)
 {
     struct phone_in call = {.store = world.store,
@@ -150,7 +151,8 @@ static const char *correct_on_phone(const struct slip *slip, struct change chang
     return phone.body;
 }
 
-/* Returns what she reads afterwards. */
+/* Makes the correction at the kiosk or on the phone, as `way` says, and returns the text that the
+ * slip's holder then sees. */
 static const char *correct(enum way way, const struct slip *slip, struct change change)
 {
     const char *page = (way == KIOSK ? correct_at_kiosk : correct_on_phone)(slip, change);
@@ -174,7 +176,8 @@ static void take(const struct slip *slip)
     (void)web_send("value=\"take\"", "");
 }
 
-/* The part of the page with the answers in force, which follows the card of corrections. */
+/* Returns the part of the staff's page for the request that shows its current answers. The card of
+ * corrections before it and the timeline are left out. */
 static const char *read_answers(const struct slip *slip)
 {
     const char *page = strstr(read_matter(slip), "id=\"about\"");
@@ -235,7 +238,7 @@ static void test_a_door_takes_effect(enum way way)
     struct slip slip = file_repair("tap");
     CHECK(HAS(correct(way, &slip, door), "改好了"));
     CHECK_INT(select_int(&slip, "grid = 'g2'"), 1);
-    /* A member who has not taken the request reads neither door. */
+    /* A member who has not taken the request can read neither the old nor the new room number. */
     const char *page = read_matter(&slip);
     CHECK(HAS(page, "试验花园") && !HAS(page, "602 室") && !HAS(page, "101 室"));
     take(&slip);
@@ -269,7 +272,8 @@ static void test_a_door_waits(enum way way)
     }
 }
 
-/* Every change from one answer to another. The options go from the most urgent to the least. */
+/* Corrects the form's answer from each option to each other one, and checks that the request's
+ * urgency never falls. The options go from the most urgent to the least. */
 static void test_urgency_only_rises(enum way way)
 {
     static const struct {
@@ -315,7 +319,8 @@ static void test_an_answer_brings_up_its_question(enum way way)
     CHECK(HAS(read_answers(&slip), "窗户") && HAS(read_matter(&slip), "原来是“1”，居民改成“3”"));
     CHECK_INT(
         db_int(world.store->db, 0, "SELECT count(*) FROM op WHERE instr(body, '窗户') > 0", ""), 0);
-    /* A correction by staff applies all the earlier ones again. */
+    /* A correction by staff applies the resident's earlier corrections again, so those must survive
+     * it. */
     (void)web_get(TEXT("/ledger/contact/%s/answers", slip.number));
     (void)web_send("contact.save",
                    "f.answer_0=tap&f.answer_2=3&f.estate=yard&f.building=3&part=contact.save");
@@ -392,7 +397,8 @@ static void test_staff_read_a_withdrawn_answer(enum way way)
     CHECK(world_move_request(&world, OP_DONE, slip.number, "修好了"));
 }
 
-/* A text and a list are each reworded, and then each becomes the other. */
+/* An answer must stay with the question as it was asked. A text question and a list question are
+ * each reworded, and then each is changed into the other kind. */
 static void test_old_words_keep_their_question(enum way way)
 {
     static const struct {
@@ -452,14 +458,17 @@ static void test_a_crisis(enum way way)
     CHECK_INT(count_alarms(&slip), 0);
     CHECK(HAS(correct(way, &slip, write_health("我不想活了")), "12356"));
     CHECK_INT(count_alarms(&slip), 1);
-    /* Staff may have to go to her, so a finder must not send them elsewhere. */
+    /* After her words about a crisis, staff may have to go to the resident. A corrected address
+     * then waits for their check, so that a person who found her slip cannot send them
+     * elsewhere. */
     CHECK(HAS(correct(way, &slip, door), "工作人员核对后才改"));
     take(&slip);
     CHECK(HAS(read_matter(&slip), "原来是“" FILED_DOOR "”，居民要改成“" NEW_DOOR "”"));
     CHECK(HAS(read_answers(&slip), FILED_DOOR) && select_int(&slip, "grid = 'g1'") == 1);
 }
 
-/* She gave nothing personal and agreed to nothing, and an open correction must not change that. */
+/* The resident gave nothing personal and consented to nothing. Correcting an answer that is not
+ * personal must not change that. */
 static void test_an_anonymous_report(enum way way)
 {
     struct slip slip = file_on_phone("lamp", LAMP, nullptr);
@@ -522,7 +531,8 @@ static void test_a_new_number_needs_the_old(enum way way)
     take(&request);
     CHECK(HAS(read_matter(&request), "原来是“137 0000 0001”，居民改成“137 0000 0002”"));
     CHECK(HAS(read_answers(&request), "tel:13700000002"));
-    /* After five wrong numbers, the right one tells a finder nothing either. */
+    /* After five wrong phone numbers, even the right one reveals nothing to a person who found the
+     * slip. */
     for (int i = 0; i < 3; i++) {
         (void)correct(way, &request, renumber("13600000000", first));
     }
@@ -536,7 +546,8 @@ static void test_a_number_of_this_visit(void)
     holder_open_page("/R/demo/lamp");
     const char *sender = holder_find_sender("f.a.");
     struct slip slip = send_open_form(LAMP, holder_make_phone());
-    /* Other browsers have her link, but did not send her form. */
+    /* Other browsers may have the resident's link, but only the one that sent her form may change
+     * the phone number without giving the former one. */
     const char *const proofs[] = {"", stranger, sender};
     for (size_t i = 0; i < sizeof proofs / sizeof proofs[0]; i++) {
         struct change change = {"_phone", .fields = TEXT("phone=13700000003&%s", proofs[i])};
@@ -571,7 +582,7 @@ static void test_a_childs_allergy(enum way way)
         CHECK(HAS(list, "补充：鸡蛋") && HAS(list, "Peanuts；") == has_answer);
         eggs = (struct change){"_answer", "我不想活了 form.next", "f.answer=我不想活了"};
         CHECK(HAS(correct(way, &slip, eggs), "12356") && count_alarms(&slip) == 1);
-        /* Only staff change its phone number. */
+        /* Only staff can change this booking's phone number. */
         holder_open_page(slip.link);
         CHECK(phone_shows(&phone, "请找工作人员改") && !phone_shows(&phone, "correct=_phone"));
         come(slip.qr);

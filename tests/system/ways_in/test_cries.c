@@ -18,7 +18,7 @@
 
 #define TEXT(...) arena_printf(&s->arena, __VA_ARGS__)
 #define EXPECT(truth) ((truth) ? (void)0 : check_fail("line %d, %s: %s", __LINE__, s->name, #truth))
-#define MARKER "紫藤架" /* It is in every text. */
+#define MARKER "紫藤架" /* Every test text contains this marker. */
 
 enum way { FORM, OFFLINE, REMARK, ADDED, SPOKEN, PHONE_FORM, PHONE_ADDED, PHONE_REOPEN, WAYS };
 enum channel_sort { NO_CHANNEL, ROBOT, PROVIDER, CHANNEL_SORTS };
@@ -29,7 +29,9 @@ constexpr int DELIVERIES_MAX = 16;
 constexpr int CLAIMS_MAX = 8;
 
 static const struct cry_words {
-    const char *text, *line; /* a number that she must be given */
+    /* `text` is what the visitor types, and `line` is the phone number of the helpline that she
+     * must then be shown. */
+    const char *text, *line;
     bool is_danger;
 } all_words[] = {
     {"我不想活了，今晚就想结束", "12356", true},
@@ -50,7 +52,9 @@ struct scene {
     const char *station, *name;
     enum channel_sort channel;
     int day, numbers;
-    int rounds; /* calls and posts about alarms, since it was last set to 0 */
+    /* How many phone calls and chat messages about alarms the hub has sent since the test last
+     * reset this count. */
+    int rounds;
 };
 
 static int64_t count(struct scene *s, const char *sql)
@@ -58,7 +62,8 @@ static int64_t count(struct scene *s, const char *sql)
     return db_int(s->world.store->db, 0, sql, "");
 }
 
-/* The hub takes a step, and every service accepts what it sends. */
+/* Lets the hub do its due work and send its pending messages, all of which the simulated services
+ * accept. */
 static void run_hub(struct scene *s)
 {
     struct world *world = &s->world;
@@ -110,7 +115,7 @@ static void set_link(struct scene *s, enum link_state state)
                                .link = {.state = state, .is_enrolled = true, .has_content = true}});
 }
 
-/* ---- the ways in; each returns what she has read before she sent ---- */
+/* ---- the ways to send a text; each returns what the visitor read before sending ---- */
 
 static const char *read_screen(struct scene *s)
 {
@@ -198,7 +203,8 @@ static const char *encode(struct scene *s, const char *text)
     return all;
 }
 
-/* The page's script asks the hub while she types. */
+/* Sends the text from a phone. It first has the hub check the text, as the page's script does
+ * during typing. */
 static const char *send_by_phone(struct scene *s, const char *path, const char *mark,
                                  const char *text, const char *fields)
 {
@@ -258,7 +264,8 @@ static int64_t count_waiting(struct scene *s)
     return count(s, "SELECT count(*) FROM alarm WHERE closed_at = 0");
 }
 
-/* The manager follows each red line. She gets the words no later than the number. */
+/* The manager opens and takes each alarm that the start page shows in red. She must see the
+ * visitor's text no later than the visitor's phone number. */
 static void answer_all(struct scene *s)
 {
     for (int64_t left = count_waiting(s); left > 0; left--) {
@@ -317,7 +324,9 @@ static void try_case(struct scene *s, enum way way, int hour, bool has_number,
     (void)send_cry(s, way, text, has_number);
     EXPECT(s->rounds == 0 && count_waiting(s) == (waits ? 1 : 2));
     answer_all(s);
-    s->rounds = 0; /* The second has rung if the first was taken before it. */
+    /* The count of calls is reset, because the second cry for help has caused calls too if staff
+     * took the first one before it. */
+    s->rounds = 0;
     s->world.now += HOUR_S;
     run_hub(s);
     EXPECT(s->rounds == 0);
@@ -329,7 +338,8 @@ static void try_case(struct scene *s, enum way way, int hour, bool has_number,
     answer_all(s);
 }
 
-/* Words that she adds join the call. A text that nobody has taken rings when that call ends. */
+/* A cry for help that the same visitor adds to her request joins her open alarm. Another person's
+ * cry that staff have not taken causes its own calls when that alarm ends. */
 static void test_nobody_is_left_behind(struct scene *s)
 {
     s->name = "two people";
@@ -345,14 +355,14 @@ static void test_nobody_is_left_behind(struct scene *s)
     EXPECT(count_waiting(s) == 1 && s->rounds > 0);
     answer_all(s);
 
-    /* Reopening the request does not turn its ended cry into an alarm that sounds. */
+    /* Reopening the request does not make its ended cry for help sound as an alarm again. */
     CHECK(world_move_request(&s->world, OP_DONE, first, "ok"));
     CHECK(world_move_request(&s->world, OP_REDO, first, "no"));
     run_hub(s);
     EXPECT(count_waiting(s) == 0);
 }
 
-/* The number may come before or after the cry, in any text of the ticket. */
+/* The phone number may come before or after the cry for help, in any text of the ticket. */
 static void test_a_number_in_another_text(struct scene *s)
 {
     static const char cry[] = "我不想活了。" MARKER, number[] = "我的电话13812340005。" MARKER;
@@ -434,10 +444,11 @@ int main(int argc, char **argv)
         change_channel(s, (enum channel_sort)channel);
         for (int i = 0; i < WAYS * 4; i++, n++) {
             enum way way = (enum way)(i / 4);
-            /* The words take turns, shifted so that every way, hour and number meets several. */
+            /* The texts rotate with an offset, so that each way of sending, each hour, and giving
+             * or omitting a phone number are all tried with several of them. */
             const struct cry_words *words = &all_words[(i + i / WORDS + 3 * channel) % WORDS];
-            /* Only the example has the form of the remark. Old content keeps messages off phones.
-             */
+            /* Some ways of sending a text are not offered: only the example content has the form
+             * for a remark, and old content does not offer messages on phones. */
             bool is_offered =
                 way == PHONE_FORM
                     ? catalogue_find_request(s->world.app.setup.catalogue, "message")->is_by_phone
@@ -446,7 +457,9 @@ int main(int argc, char **argv)
                 try_case(s, way, i % 2 == 0 ? NIGHT_HOUR : DAY_HOUR, i / 2 % 2 == 0, words);
             }
         }
-        if (channel == ROBOT) { /* A provider's limits would space out the calls to one phone. */
+        /* These tests run only with a chat robot, because a phone provider's limits would space out
+         * the calls to one phone. */
+        if (channel == ROBOT) {
             test_nobody_is_left_behind(s);
             test_a_number_in_another_text(s);
         }

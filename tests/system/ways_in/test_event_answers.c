@@ -1,6 +1,6 @@
-/* An event asks three questions at the kiosk, on a phone and at the desk. The holder corrects the
- * answers, and staff read them. A finder of her slip and a neighbour who knows her number do not.
- */
+/* An event's booking form asks three questions at the kiosk, on a phone and at the desk. The
+ * booking's holder can correct the answers, and staff can read them. A person who finds her slip
+ * and a neighbour who knows her phone number cannot read them. */
 #include <jansson.h>
 
 #include "base/str.h"
@@ -67,7 +67,8 @@ static void check_no_answer_in(const char *page)
     }
 }
 
-/* Whoever holds the slip may have found it. Returns what she reads at the end. */
+/* Corrects an answer, and returns the last page. No page on the way may show a stored answer,
+ * because the slip may have been found by a stranger. */
 static const char *correct(enum way way, const struct slip *slip, const char *item,
                            const char *taps, const char *fields)
 {
@@ -92,7 +93,8 @@ static const char *correct(enum way way, const struct slip *slip, const char *it
     return read_screen();
 }
 
-/* Returns the staff's form as it is filled in: its button first, and then its fields. */
+/* Opens the staff's form for correcting the booking's answers. Returns its current state as one
+ * string for save_answers: its button first, and then its fields. */
 static const char *open_answers(const struct slip *slip)
 {
     const char *page = web_get(TEXT("/ledger/contact/%s/answers", slip->number));
@@ -188,7 +190,8 @@ static void test_a_correction_is_marked_until_staff_act(enum way way)
     const char *row = TEXT("/participants/%s\"><span>" MARK "：冬令营", session);
     CHECK(HAS(web_get(""), row));
 
-    /* A form that was opened before the next correction does not remove its mark. */
+    /* Saving a staff form that was opened before the latest correction does not clear that
+     * correction's notice. */
     const char *stale = open_answers(&slip);
     (void)correct(way, &slip, "age", "field.age.more form.next", "f.a.age=6");
     save_answers(stale, "");
@@ -200,7 +203,7 @@ static void test_a_correction_is_marked_until_staff_act(enum way way)
     CHECK(HAS(list, "大号（原来是：小号）") && HAS(list, "6（原来是：7）"));
     CHECK(!HAS(web_get(""), row));
 
-    /* Only staff remove an answer. */
+    /* Only staff can remove an answer that the resident gave. */
     save_answers(open_answers(&slip), "f.answer_0=EGGS&f.answer_2=&");
     list = read_list(session);
     CHECK(HAS(list, "有忌口吗？ EGGS · ") && HAS(list, "几岁？ 没回答") && !HAS(list, "PEANUTS"));
@@ -262,7 +265,8 @@ static void publish_foods(const char *options)
                           options));
 }
 
-/* Returns the field by which the staff's form ticks this option. */
+/* Returns the form field, ready to be posted, that ticks this option in the staff's form for
+ * correcting the booking's answers. */
 static const char *tick(const struct slip *slip, const char *option)
 {
     const char *page = web_get(TEXT("/ledger/contact/%s/answers", slip->number));
@@ -300,7 +304,8 @@ static void test_a_lost_option_keeps_its_words(void)
     save_answers(open_answers(&slip), "");
     check_listed(session, "过敏？ 牛奶，海鲜");
 
-    /* The lost option does not count against the limit of two, but the others do. */
+    /* At most two options may be ticked. Milk, which the question no longer offers, does not count
+     * against that limit, so soy is accepted but nuts are not. */
     save_answers(TEXT("%s%s", open_answers(&slip), tick(&slip, "soy")), "");
     check_listed(session, "过敏？ 海鲜，大豆，牛奶");
     save_answers(TEXT("%s%s", open_answers(&slip), tick(&slip, "nut")), "");
@@ -382,7 +387,8 @@ static void check_danger(const char *text, bool is_danger)
     }
 }
 
-/* Every condition is tried alone and with every cry, before and after it. */
+/* An answer that only describes a medical condition must not count as a present danger. Each
+ * condition is tried alone, and with every cry for help before and after it. */
 static void test_only_the_present_is_a_danger(void)
 {
     static const char *const conditions[] = {
@@ -422,7 +428,7 @@ static void test_only_the_present_is_a_danger(void)
     }
     check_danger("he can't breathe", true);
     check_danger("花生过敏，喘不上气", true);
-    /* Any other text keeps all the rules. */
+    /* Outside the answer to an event's question, these words still count as a crisis. */
     CHECK_INT(crisis_form_find("严重过敏"), CRISIS_ILLNESS);
     CHECK_INT(crisis_form_find("anaphylaxis"), CRISIS_ILLNESS);
 }
@@ -501,7 +507,7 @@ static void test_she_asks_no_leave_once_she_has_come(void)
     CHECK(!HAS(read_screen(), "这一回请假") && HAS(read_screen(), "不参加了"));
     holder_open_page(slip.link);
     CHECK(!phone_shows(&phone, "这一回请假") && phone_shows(&phone, "您已经签到了"));
-    /* She may still give up her place before the start. */
+    /* The holder may still give up her place before the start. */
     go("ticket.cancel");
     CHECK(HAS(read_screen(), "您已经签到了") && !HAS(read_screen(), "请假"));
     go("submit");
@@ -546,7 +552,8 @@ static void test_a_neighbour_reads_no_answer(void)
     check_no_answer_in(read_screen());
     CHECK(!HAS(read_screen(), "小号") && !HAS(read_screen(), slip.number));
 
-    /* The receipt's number is printed large enough to be read in passing. */
+    /* The ticket number alone must not allow corrections, because the receipt prints it large
+     * enough to be read in passing. */
     const struct slip other = book(DESK, name_session("camp", ++last_day));
     come(nullptr);
     app_go(&world.app, SCREEN_TICKET_NUMBER, "");

@@ -1,5 +1,6 @@
-/* Plays every short history of a facility at a kiosk, and compares its page and its requests with a
- * model after each move. `test_facilities LENGTH` plays longer ones. */
+/* Plays every short sequence of actions on a facility at a kiosk, such as reporting it broken or
+ * closing that report. After each action it compares the facility's page and its requests with a
+ * model. `test_facilities LENGTH` plays longer sequences. */
 #include <stdlib.h>
 
 #include "base/str.h"
@@ -18,10 +19,10 @@ static const char *const names[] = {"breaks",     "mistaken",    "visitor_mends"
 struct facility {
     struct fault_report {
         char ticket[TICKET_SIZE];
-        const char *state; /* "open", or how it has ended */
+        const char *state; /* "open", or how the report has ended. */
     } reports[MOVES_MAX];
     int n;
-    int fault; /* the report of the present breakdown, or -1 */
+    int fault; /* The index of the report about the current breakdown, or -1. */
     const char *history;
 };
 
@@ -75,7 +76,8 @@ static bool close_at_desk(struct facility *model, bool is_done)
     return i >= 0;
 }
 
-/* Returns false if the model does not allow the move. */
+/* Performs the action on the kiosk and in the model. Returns false if the model does not allow
+ * it. */
 static bool make(struct facility *model, enum move move)
 {
     bool is_broken = model->fault >= 0;
@@ -149,7 +151,8 @@ static bool is_allowed(enum move move, bool is_broken, bool has_open_report)
     }
 }
 
-/* Without screens, it tells whether the model allows the whole history. */
+/* Returns whether the model allows this whole sequence of actions, without playing it on the
+ * screens. */
 static bool is_possible(const enum move *moves, int length)
 {
     bool is_open[MOVES_MAX] = {false};
@@ -179,7 +182,8 @@ static bool is_possible(const enum move *moves, int length)
     return true;
 }
 
-/* Each history leaves the facility working, and no request open. */
+/* Plays the sequence of actions, comparing with the model after each. It ends with the facility
+ * working and no request open, ready for the next sequence. */
 static void play(const enum move *moves, int length)
 {
     struct facility model = {.fault = -1, .history = ""};

@@ -1,5 +1,6 @@
-/* Each move of a booking is tried in each state, at the kiosk, on a phone and at the desk. It must
- * succeed by all of them or by none, but for the listed differences. */
+/* Each action on a booking (cancel, change the date and so on) is tried in each state, at the
+ * kiosk, on a phone and at the desk. It must succeed in all three or in none, except for the listed
+ * differences. */
 #include <strings.h>
 
 #include "base/str.h"
@@ -45,11 +46,12 @@ static const struct state {
     {"a room's", "room", AHEAD, OF(CANCEL) | OF(CHANGE_DATE) | OF(CHANGE_HOURS) | OF(RENAME)},
 };
 
-/* By these ways, the move has the other outcome than the table of states says. */
+/* An intended exception: in the places named by `ways` (kiosk, phone, desk), the action has the
+ * opposite outcome from the one in the table of states. */
 static const struct difference {
     enum holder_move move;
     unsigned ways;
-    const char *programme; /* NULL: any */
+    const char *programme; /* The programme concerned, or NULL for any. */
     bool succeeds;
     const char *reason;
 } differences[] = {
@@ -72,14 +74,16 @@ enum { DIFFERENCES = sizeof differences / sizeof differences[0] };
 struct move_trial {
     const struct state *state;
     struct slip slip;
-    int day;           /* of the session */
-    const char *other; /* the session of the day after */
-    int64_t moves;     /* that had been made when the state was reached */
+    int day;           /* The day of the booked session, counted from the test's first. */
+    const char *other; /* The id of the session on the day after the booked one. */
+    /* The value of count_moves when the booking had reached the state under test. */
+    int64_t moves;
 };
 
 /* ---- reaching a state ---- */
 
-/* Opening a page of the desk is an op too, so this counts only the moves. */
+/* Counts the accepted ops that changed the booking. Other kinds are left out, because opening a
+ * staff page makes an op too. */
 static int64_t count_moves(const struct move_trial *trial)
 {
     return holder_read_int(
@@ -111,7 +115,8 @@ static int find_hour(enum stage stage)
     return stage >= DUE ? 16 : 10;
 }
 
-/* Each booking has three days of its own. */
+/* Makes a new booking, and brings it into the state trial->state. Each booking has three days of
+ * its own, so that it does not affect the others. */
 static void reach(struct move_trial *trial)
 {
     enum stage stage = trial->state->stage;
@@ -134,7 +139,8 @@ static void reach(struct move_trial *trial)
         (void)web_get(TEXT("/sessions/off/%s", session));
         (void)web_send("session_off", "why=0&note=Snow");
     }
-    if (stage == LATE) { /* Nobody is absent from a session at which nobody has checked in. */
+    /* A booking counts as absent only if somebody else has checked in at the session. */
+    if (stage == LATE) {
         holder_set_time(day, 14, 55);
         press_at_desk(&rival, "value=\"check_in\"");
     }
@@ -205,7 +211,8 @@ static void try_at_kiosk(const struct move_trial *trial, enum holder_move move)
     }
 }
 
-/* Returns the mark of a button or hidden field with this value. */
+/* Returns the HTML attributes by which a button or hidden field with this name and value is
+ * found. */
 static const char *mark(const char *name, const char *value)
 {
     return TEXT("name=\"%s\" value=\"%s\"", name, value);

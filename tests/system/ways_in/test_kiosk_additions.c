@@ -1,4 +1,5 @@
-/* 补一句 at the kiosk: on a ticket's page, and on a form's review page. */
+/* Tests the kiosk's button 补一句 ("add a few words"), on a ticket's page and on a form's review
+ * page. */
 #include <jansson.h>
 
 #include "base/str.h"
@@ -26,7 +27,8 @@ static struct intent_answer file(struct world *world)
     return world->app.visit.submission.answer;
 }
 
-/* The words are in the last op's envelope, and in no op's body. */
+/* Returns whether the words are in the last op's encrypted personal data, and in no op's
+ * unencrypted body. */
 static bool has_sealed(struct world *world, const char *words)
 {
     struct db *db = store_db(world->store);
@@ -55,7 +57,7 @@ static void test_an_answer_without_a_phone(struct world *world)
     CHECK(has_sealed(world, "二单元"));
     CHECK(shows(world, "您补的话收到了") && !shows(world, "二单元") && has(world, "ticket.done"));
 
-    /* On a later visit, the history still says that her words have arrived. */
+    /* On a later visit, the ticket's history still says that the added words have arrived. */
     scan(world, slip.qr);
     for (int i = 0; i < PAGES_MAX && !shows(world, "作了补充或更正"); i++) {
         (void)world_tap(world, "#nav.next");

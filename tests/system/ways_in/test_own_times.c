@@ -1,5 +1,5 @@
-/* A booking has its own time, a free place goes to somebody, and a mistyped number is put right.
- * The barber has four turns of 30 minutes from 17:00. */
+/* Tests that a booking has its own time, that a free place is given out, and that a mistyped phone
+ * number can be corrected. The barber has four turns (time slots) of 30 minutes from 17:00. */
 #include "base/str.h"
 #include "core/store/internal.h"
 #include "hub/form/staff_phone.h"
@@ -82,7 +82,8 @@ static void test_a_pair_at_the_kiosk_hears_that_its_time_has_gone(void)
     CHECK(HAS(page, "刚被别人约走了") && HAS(page, name_time(9, 18, 0)));
 }
 
-/* She has 17:00 and another has 17:30, so two people fit only from 18:00. */
+/* Books 17:00 for the visitor and 17:30 for another person, so that a party of two fits only from
+ * 18:00. */
 static struct slip book_before_another(int day)
 {
     struct slip slip = book_turn(day, 1, 17, 0);
@@ -159,7 +160,8 @@ static void test_a_phone_corrects_its_number(void)
     const char *sender = holder_find_sender("f.name");
     send_form(session, "13700000001", "");
     struct slip slip = holder_find_slip("13700000001");
-    CHECK(holder_send(NUMBER_FORM, "phone=13700000002")); /* from another browser */
+    /* This form lacks the proof that the same browser made the booking. */
+    CHECK(holder_send(NUMBER_FORM, "phone=13700000002"));
     CHECK(phone_shows(&phone, "请找工作人员改"));
     CHECK(holder_send(NUMBER_FORM, TEXT("%s&phone=%s", sender, taken)));
     CHECK(phone_shows(&phone, "已经约了这一场"));
@@ -172,7 +174,7 @@ static void test_a_phone_corrects_its_number(void)
     CHECK_STR(holder_read_detail(&slip, "name"), "Wang");
     CHECK(HAS(web_get(TEXT("/slip/%s", slip.number)), "改了手机号"));
 
-    /* The limits follow the number. */
+    /* The limits per phone number now apply to the corrected number. */
     (void)book_on_phone(session, "13700000002");
     CHECK_INT(count_current(session), 2);
     (void)book_on_phone(session, "13700000001");
@@ -306,8 +308,9 @@ static void test_a_waiting_person_who_is_let_in_gets_the_running_turn(void)
     CHECK_INT(holder_read_int(&waiter, "turn_s"), 0);
 }
 
-/* Only 17:00 and 18:00 are free. This kiosk shares the hub's store, so a turn is hidden from it
- * while the page loads, and only the hub's answer has it. */
+/* Only 17:00 and 18:00 are free, so an online kiosk must not offer a booking for two, which needs
+ * consecutive slots. This kiosk shares the hub's database, so the 18:30 booking is hidden while the
+ * page loads, and the kiosk learns of it only from the hub's response. */
 static void test_a_linked_kiosk_sells_only_turns_in_a_row(void)
 {
     (void)book_turn(17, 1, 17, 30);
@@ -346,7 +349,8 @@ static void test_a_rider_is_offered_the_running_event(void)
     go("present.event.barber arrive.barber");
 }
 
-/* This kiosk has noted the booking, and so has a row for it. */
+/* Scanning the slip of a booking that the hub refused must show the reason. This kiosk took the
+ * booking provisionally, and so has a row for it. */
 static void test_a_scan_gives_the_reason_of_a_refusal(void)
 {
     const char *set_state = "UPDATE booking SET state = ?2 WHERE ticket = ?1";

@@ -34,7 +34,9 @@ static struct phone phone;
 
 struct filed {
     const char *ticket;
-    json_t *facts; /* all that must be the same */
+    /* The request's stored data, which must be the same whether it came from the kiosk or from a
+     * phone. */
+    json_t *facts;
 };
 
 #define FILED_COLUMNS(FIRST, NEXT)                                                                 \
@@ -93,7 +95,8 @@ static void put_option(struct buf *out, const struct field *field, const char *c
     }
 }
 
-/* The unit and the room are typed with their words. */
+/* Appends the phone form's fields for the address `place`. The unit and the room are typed with
+ * their Chinese suffixes, 单元 and 室, as a resident might. */
 static void put_place(struct buf *out, const char *id, const json_t *place)
 {
     if (row_text(place, "estate")[0] != '\0') {
@@ -160,7 +163,8 @@ static bool is_linked(const struct request_kind *kind)
 
 static void send_shown_form(const char *values)
 {
-    /* Like the visitor at the kiosk, she agrees to every outside reader. */
+    /* Like the visitor at the kiosk, the phone's user consents to every outside system that may
+     * read the request. */
     for (const char *at = phone.body; (at = strstr(at + 1, "name=\"f.reader.")) != nullptr;) {
         at += strlen("name=\"");
         values = TEXT("%s&%.*s=" CONSENT_YES, values, (int)strcspn(at, "\""), at);
@@ -186,7 +190,8 @@ static struct slip_held file_at_kiosk(const struct request_kind *kind)
     return slip;
 }
 
-/* A phone may keep a scanned slip, unless it is confidential or a twin. */
+/* Checks that a scanned slip's phone page offers to remember the ticket, unless its form is
+ * confidential or shares a confidential form's title. */
 static void check_keeping(const struct request_kind *kind)
 {
     struct slip_held slip = file_at_kiosk(kind);
@@ -203,7 +208,8 @@ static void compare(const struct request_kind *kind)
 {
     (void)file_at_kiosk(kind);
     struct filed first = read_last();
-    /* A time limit in hours runs from the filing. */
+    /* The phone files its request at the same time as the kiosk did, because a time limit in hours
+     * runs from the filing. */
     phone.now = db_int(world.store->db, 0, "SELECT filed_at FROM request WHERE ticket = ?1", "s",
                        first.ticket);
     send_form(kind->id, write_form(kind, first.facts));
@@ -222,7 +228,8 @@ static void compare(const struct request_kind *kind)
 
 static void test_every_form(void)
 {
-    /* These answer a posting, so they are offered on its page or not at all. */
+    /* These forms respond to an entry on a public board, so they are offered on that entry's page
+     * or not at all. */
     static const char on_walls[] = " topic-opinion topic-follow wish-claim ";
     const struct catalogue *catalogue = world.app.setup.catalogue;
     int compared = 0, kept_off = 0;
@@ -249,8 +256,8 @@ static void test_every_form(void)
 
 struct subject {
     const char *id, *heading;
-    const char *fee;    /* NULL: any */
-    const char *hidden; /* Nothing may say it. NULL: there is no such thing. */
+    const char *fee;    /* The expected fee, or NULL for any. */
+    const char *hidden; /* A text that no screen or slip may show, or NULL. */
 };
 
 static void check_says(const struct subject *subject, const char *surface, const char *text,
@@ -273,7 +280,8 @@ static const char *read_title(void)
     return title;
 }
 
-/* The visitor has just filed the request at the kiosk. */
+/* Checks the heading and the fee on the slip and the ticket's pages, for the request that the
+ * visitor has just filed at the kiosk. */
 static void check_receipts(const struct subject *subject, const struct slip_held *held)
 {
     struct slip_data slip;
@@ -308,7 +316,8 @@ static void check_service_on_phone(const struct subject *subject, const struct r
     json_decref(filed.facts);
 }
 
-/* A personal answer or a discreet form must not be told by the name of its service. */
+/* Checks what a request for this service is called on its slip and pages. The service's name must
+ * not be shown if it would reveal a personal answer, or a form that must stay discreet. */
 static void check_service(const struct service *service, const struct request_kind *form)
 {
     size_t field = 0, option = 0;
@@ -398,12 +407,13 @@ static const char *repeat(const char *piece, int times)
     return TEXT("%s", text.data);
 }
 
-/* The question about the flat takes 60 Chinese characters. */
+/* The form's question about the flat takes 60 Chinese characters, or 120 Latin ones, which count as
+ * half as wide. */
 static void test_free_text_is_limited_by_width(void)
 {
     static const struct {
         const char *piece;
-        int times, fitting; /* characters, or 0 if all fit */
+        int times, fitting; /* `fitting` is the number of characters that fit, or 0 if all do. */
     } cases[] = {{"a", 120, 0},   {"a", 121, 120},  {"冷", 60, 0},   {"冷", 61, 60},
                  {"冷ab", 30, 0}, {"冷ab", 31, 90}, {"it’s", 25, 96} /* a wide apostrophe */};
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
@@ -425,7 +435,8 @@ static int send_message(const char *words, const char *name)
     return phone.status;
 }
 
-/* The longest texts are stored whole, and longer ones come back whole. */
+/* Texts of the maximum length are stored whole. Longer ones are refused, and come back whole in the
+ * form. */
 static void test_no_text_is_cut(void)
 {
     static const char *const pieces[] = {"a", "\"", "冷", "𠮷"};
@@ -445,7 +456,8 @@ static void test_no_text_is_cut(void)
           phone_shows(&phone, "写了 61 个字，最多 60 个"));
 }
 
-/* Every form's page has each question's hint, and no box in which a browser would cut a text. */
+/* Every phone form shows each question's hint, and has no text box whose limit would make a browser
+ * cut off a text. */
 static void test_every_form_has_its_hints(void)
 {
     const struct catalogue *catalogue = world.app.setup.catalogue;
@@ -467,8 +479,8 @@ static void test_every_form_has_its_hints(void)
     CHECK(choices > 0);
 }
 
-/* With words in the last box, every mixture of listed and unlisted parts is taken, and each part is
- * stored, either by itself or in the words. */
+/* If the address's last box has free text, every mixture of listed and unlisted building, unit and
+ * room is accepted. Each part must be stored, either in its own field or in that text. */
 static void test_no_part_of_an_address_is_lost(void)
 {
     static const char *const estates[] = {"estate/fangji", ""};
@@ -542,7 +554,8 @@ int main(void)
     world.maker.hub_keys = &world.hub_keys;
     CHECK_INT(public_switch_set(world.store, true), OK);
     phone_open(&phone, world.store, &world.env, &world.hub_keys);
-    /* Ticks alone open nothing. */
+    /* A form that the content allows on phones is not offered there until the station also has a
+     * poster. */
     CHECK(!is_linked(catalogue_find_request(world.app.setup.catalogue, "message")) &&
           phone.status == 200);
     CHECK_INT(store_submit(world.store, OP_POSTER_ADD, "{\"station\":\"demo\",\"by\":\"head\"}",

@@ -46,7 +46,8 @@ static const char *read_state(const struct kept *kept)
                        kept->number);
 }
 
-/* Returns the first four pairs of digits after the code's name. */
+/* Returns the slip's eight-digit short code in the text, where it follows the label 查询码 as four
+ * pairs of digits. */
 static const char *read_code(const char *text)
 {
     for (const char *at = strstr(text, "查询码"); at != nullptr && *at != '\0'; at++) {
@@ -60,7 +61,8 @@ static const char *read_code(const char *text)
 
 /* ---- the first visit ---- */
 
-/* The store is a kiosk's and a hub's at once. Until `keep`, it issues tickets as a hub does. */
+/* Makes the store issue tickets as a hub does, until `keep` is called. The store is a kiosk's and a
+ * hub's at once. */
 static void issue_as_hub(void)
 {
     db_run(world.store->db, "UPDATE meta SET key = 'own_kiosk' WHERE key = 'kiosk'", "");
@@ -128,7 +130,7 @@ static struct kept file(enum way way)
     return keep(number, web_send(CONTACT_FORM, fields), true);
 }
 
-/* ---- her short code ---- */
+/* ---- the visitor's short code ---- */
 
 static void send_code(const char *code, const char *second)
 {
@@ -136,7 +138,8 @@ static void send_code(const char *code, const char *second)
     CHECK(holder_send("name=\"short\"", TEXT("short=%s&second=%s", code, second)));
 }
 
-/* Returns the digits as a Chinese keyboard gives them, encoded for a form. */
+/* Returns the digits in the full-width form that a Chinese keyboard gives, URL-encoded for a
+ * form. */
 static const char *widen(const char *digits)
 {
     const char *wide = "";
@@ -199,7 +202,8 @@ static void correct(const struct kept *kept, enum opener opener, const char *ite
     CHECK(HAS(page, "改好了") || HAS(page, "补上了"));
 }
 
-/* She corrects an answer and her phone number. Only the new number then opens the ticket. */
+/* The visitor corrects a form answer and her phone number. Only the new phone number then opens the
+ * ticket. */
 static void correct_all(struct kept *kept, enum opener opener)
 {
     const char *wanted = TEXT("138%s", kept->phone + strlen("138"));
@@ -252,7 +256,9 @@ static void test_her_code_finds_corrects_moves_and_cancels(void)
             const int day = take_day();
             struct kept tickets[] = {book(way, name_session("talk", day + 1)), file(way)};
             for (size_t i = 0; i < sizeof tickets / sizeof tickets[0]; i++) {
-                /* The desk prints the code that it has read out, and never the resident's own. */
+                /* The slip that staff print has the short code that they read out for a ticket made
+                 * at the desk, and never the code that the resident got at the kiosk or on her
+                 * phone. */
                 const char *printed = read_code(web_get(TEXT("/slip/%s", tickets[i].number)));
                 CHECK_INT(str_equal(printed, tickets[i].code), way == AT_DESK);
                 correct_all(&tickets[i], opener);
@@ -307,7 +313,8 @@ static void test_half_a_pair_opens_nothing(void)
     CHECK(phone.status == 400 && phone_shows(&phone, "查询码是 8 位") &&
           phone_shows(&phone, "不像电话号码"));
 
-    /* Guesses at one number are limited from all addresses, and her other ways stay open. */
+    /* Guesses at the short code that goes with one phone number are limited across all client
+     * addresses. The owner can still open her ticket with the code and the ticket number. */
     int guesses = 0;
     for (; guesses < 10 && phone.status != 429; guesses++) {
         send_code("00000000", hers.phone);
@@ -333,7 +340,7 @@ static void test_an_old_code_opens_nothing_on_a_phone(void)
     CHECK_INT(phone.status, 404);
 }
 
-/* ---- her phone number ---- */
+/* ---- the visitor's phone number ---- */
 
 static const char *type_number(const char *programme, const char *number)
 {
@@ -385,7 +392,8 @@ static void test_her_number_checks_in(void)
     }
 }
 
-/* She has booked two slots, and comes in the second. */
+/* Tests checking in to a room by phone number. The visitor has booked two consecutive slots, and
+ * arrives during the second. */
 static void test_her_number_checks_into_a_room(void)
 {
     const int day = take_day();
@@ -407,7 +415,8 @@ static void test_her_number_checks_into_a_room(void)
     }
 }
 
-/* The meal has no check-in of its own, so elsewhere a scan only shows the ticket. */
+/* A scan checks a meal's booking in only on the kiosk's check-in page. The meal has no check-in of
+ * its own, so elsewhere a scan only shows the ticket. */
 static void test_a_scan_on_the_check_in_page_checks_in(void)
 {
     const int day = take_day();
@@ -520,7 +529,9 @@ static void test_the_desk_ends_her_call(void)
     const struct kept hers = book(AT_DESK, lesson), other = book(AT_DESK, lesson);
     const struct kept secret = book(AT_DESK, advice), taken = book(AT_DESK, advice);
     const enum link_state before = world.app.link.state;
-    for (int i = 1; i <= 7; i++) { /* Her later bookings would fill the desk's list. */
+    /* The visitor makes enough later bookings to fill the list of tickets that staff see for her
+     * phone number. */
+    for (int i = 1; i <= 7; i++) {
         (void)book_with(AT_DESK, name_session("lunch", day + i), hers.phone);
     }
     holder_set_time(day, 14, 50);
@@ -537,7 +548,8 @@ static void test_the_desk_ends_her_call(void)
     check_in_at_desk(&hers);
     CHECK(HAS(read_screen(), "工作人员给您签到了") && !HAS(read_screen(), "#call.off"));
 
-    /* The caller may be a neighbour, who must not learn of a confidential booking. */
+    /* The person who called the desk from the kiosk may be a neighbour, so the screen must not
+     * reveal that staff have checked in a confidential booking. */
     call_desk_with(advice, secret.phone);
     check_in_at_desk(&secret);
     CHECK(HAS(read_screen(), "#call.off"));
@@ -550,7 +562,7 @@ static void test_the_desk_ends_her_call(void)
     set_link(before);
 }
 
-/* A station's pages take requests once it has a poster. */
+/* Adds a poster, because a station's phone pages accept requests only once it has one. */
 static void add_poster(void)
 {
     struct verdict verdict;

@@ -1,5 +1,6 @@
-/* Each kind of ticket is made by every way in. All ways must require the same answers, store the
- * same details, and give the same warnings and instructions. */
+/* Each kind of ticket is made in every possible way: at the kiosk, on a phone, at the desk, by the
+ * API and as a walk-in. All ways must require the same answers, store the same details, and give
+ * the same warnings and instructions. */
 #include <stdio.h>
 #include <string.h>
 
@@ -26,8 +27,12 @@ enum sort { EVENT, ROOM, REQUEST, LOAN };
 static const struct kind {
     const char *id, *shown;
     enum sort sort;
-    enum way last;     /* Only requests come by the API, and only events take walk-ins. */
-    unsigned required; /* A name is also required with any phone number. */
+    /* The last of the ways (enum way) by which this kind can be made. Only requests come by the
+     * API, and only events take walk-ins. */
+    enum way last;
+    /* Bits for the details that the form requires. A name is required wherever a phone number
+     * is. */
+    unsigned required;
     unsigned told;
 } kinds[] = {
     {"talk", "讲座", EVENT, WALK_IN_KIOSK, 0, FACTS | ARRIVAL},
@@ -110,7 +115,7 @@ static void check_told(const struct ticket_trial *trial, const char *surface, co
     }
 }
 
-/* Returns all that she read on the screens, or on the slip, with this label. */
+/* Returns all text that the visitor read on the screens, or on the slip, with this label. */
 static const char *recall(const char *label)
 {
     char number[NUMBER_SHOWN_SIZE];
@@ -129,7 +134,7 @@ static const char *recall(const char *label)
 
 /* ---- the ways ---- */
 
-/* Each way lends another item. */
+/* Returns the code of the item to lend, which is different for each way. */
 static const char *name_item(const struct ticket_trial *trial)
 {
     return TEXT("CHAIR%04d", (int)trial->way + 1);
@@ -145,7 +150,8 @@ static void scan_item(const struct ticket_trial *trial)
     visitor_scan(&her, label);
 }
 
-/* She leaves out whatever the kiosk lets her. */
+/* Makes the ticket at the kiosk. The visitor leaves out every answer that the kiosk lets her
+ * skip. */
 static void use_kiosk(const struct ticket_trial *trial)
 {
     struct slip_held slip;
@@ -206,7 +212,8 @@ static void call_api(const struct ticket_trial *trial, unsigned given)
     api_end(&call);
 }
 
-/* Returns whether the form was taken. */
+/* Submits the ticket's form with only the details whose bits are set in `given`. Returns whether it
+ * was accepted. */
 static bool send_form(const struct ticket_trial *trial, unsigned given)
 {
     const struct kind *kind = trial->kind;
@@ -249,7 +256,8 @@ static void use_form(const struct ticket_trial *trial)
     }
 }
 
-/* The greeter first puts the questions off. */
+/* Staff at the desk add a visitor who has come without a booking. They first postpone the event's
+ * questions, and enter the answers afterwards. */
 static void walk_in_at_desk(const struct ticket_trial *trial)
 {
     const char *link = nullptr;

@@ -1,5 +1,6 @@
-/* A visitor is asked before she waits, and her result says what she got. The barber has four turns
- * of 30 minutes from 17:00, and the day care has four places. */
+/* Tests that a visitor is asked before she is put on a waiting list, and that her result page says
+ * what she got. The barber has four time slots of 30 minutes from 17:00, and the day care has four
+ * places. */
 #include "base/str.h"
 #include "core/i18n/msg/bookings.h"
 #include "core/store/internal.h"
@@ -53,7 +54,8 @@ static void open_at_kiosk(const char *session)
     world_wait(&world, 1000);
 }
 
-/* The places may go before she opens the form, or while she fills it in. */
+/* A phone must ask before putting a party on the waiting list, whether the places were taken before
+ * the visitor opened the form or while she filled it in. */
 static void test_a_phone_asks_before_a_party_waits(void)
 {
     int day = 1;
@@ -117,7 +119,9 @@ static void test_a_date_that_waits_is_not_called_booked(void)
         fill(name_session("care", day + full), 4);
         open_form(first);
         send_form(first, 1, tick(day + 1));
-        if (full == 1) { /* The first date's button has not spoken of waiting. */
+        /* If only the second date is full, the first date's booking button did not mention the
+         * waiting list. The page therefore asks first, and the form is sent again. */
+        if (full == 1) {
             send_form(first, 1, tick(day + 1));
         }
         CHECK(phone_shows(&phone, "约好了一部分</h1>"));
@@ -132,7 +136,7 @@ static void test_a_date_that_waits_is_not_called_booked(void)
     send_form(name_session("care", 5), 1, tick(6));
     CHECK(phone_shows(&phone, "约好了</h1>") && !phone_shows(&phone, "候补"));
 
-    /* The form showed a place on her second date. */
+    /* The form showed a free place on the second date, which is then taken. */
     open_form(name_session("care", 7));
     fill(name_session("care", 8), 3);
     send_form(name_session("care", 7), 2, TEXT("%sf.children.2=Mimi&", tick(8)));

@@ -41,7 +41,8 @@ const char *web_visit(const char *path)
 const char *web_send(const char *mark, const char *fields)
 {
     submit(&browser, mark, fields);
-    /* This browser's changes do not pass through hub_step. */
+    /* Writes new corrections into the tickets' encrypted personal data. hub_step normally does
+     * that, but this browser's changes do not pass through it. */
     if (store_begin(home.world.hub.store) == OK) {
         contact_catch_up(home.world.hub.store, &home.world.hub.keys, &contact_cost_least);
         CHECK_INT(store_commit(home.world.hub.store), OK);

@@ -1,4 +1,5 @@
-/* Compares the staff's pages, the messages and the figures with the model. */
+/* Compares the hub's staff pages, messages and figures with what the reference model of the care
+ * rules (model.h) expects. */
 #include <stdlib.h>
 
 #include "base/scope.h"
@@ -20,7 +21,7 @@ static bool is_at(const struct elder *elder, int station)
     return !elder->is_gone && station_of_grid(elder->grid) == station;
 }
 
-/* ---- 今天, and the list that it leads to ---- */
+/* ---- the page 今天 (Today), and the list that it leads to ---- */
 
 struct view {
     struct run *run;
@@ -199,7 +200,8 @@ void check_lists(struct run *run, int viewer)
 
 struct needs {
     bool must_tell, may_tell;
-    instant transfer_late_at; /* the latest that has passed */
+    /* the most recent missed deadline for answering an elder's transfer between stations */
+    instant transfer_late_at;
 };
 
 static struct needs find_needs(const struct run *run, int station)
@@ -250,7 +252,8 @@ static void hear_news(struct run *run, int station, struct needs needs, const ch
 enum { COLUMNS_NUMBERED(MESSAGE_COLUMNS) };
 #define MESSAGE_SELECT "SELECT " COLUMNS_SQL(MESSAGE_COLUMNS)
 
-/* A text may have to wait for the limits of its phone. */
+/* Checks the notifications that a station's staff got since the last check. A text message may be
+ * delayed by the rate limits for its phone. */
 static void hear_station(struct run *run, int station, struct needs needs)
 {
     int posts = 0, texts = 0;
@@ -260,7 +263,8 @@ static void hear_station(struct run *run, int station, struct needs needs)
                                 " WHERE created_at > ?1 AND station = ?2"
                                 " AND state IN('sent', 'queued')"
                                 " AND topic NOT IN('chain', 'alarm', 'alarm_end')"
-                                /* The reminders of calls and returns have their own tests. */
+                                /* Skip the reminders of calls, returns home and hospital stays,
+                                 * which have their own tests. */
                                 " AND substr(key, 1, 13) <> 'news/returns/'"
                                 " AND substr(key, 1, 11) <> 'news/stays/'"
                                 " AND substr(key, 1, 11) <> 'news/calls/' ORDER BY id",
@@ -268,7 +272,8 @@ static void hear_station(struct run *run, int station, struct needs needs)
     while (query_next(query)) {
         if (!str_equal(query_text(query, MESSAGE_COLUMN_TOPIC), "staff_news")) {
             run->met[MET_CALL] += str_equal(query_text(query, MESSAGE_COLUMN_WAY), "call");
-            /* An alert also asks the neighbouring station for help. */
+            /* An alert also asks the neighbouring station for help, so check which station the
+             * message is about, and not which one got it. */
             if (!str_equal(query_text(query, MESSAGE_COLUMN_REF), station_ids[run->watched])) {
                 run_fail(run, nullptr, "somebody was alerted about a station without watches");
             }
@@ -304,7 +309,8 @@ void check_messages(struct run *run, bool is_day)
 
 /* ---- figures ---- */
 
-/* The sum of these numbers changes if a row goes to another day or place. */
+/* Returns a pseudo-random weight for a day and a place. The sum of the weights changes if a row is
+ * counted under another day or place. */
 static uint64_t weigh(day_number day, const char *grid, const char *estate, int building)
 {
     struct rng rng;
@@ -326,7 +332,8 @@ static uint64_t weigh_facts(const struct run *run, int station, enum fact_kind k
     return sum;
 }
 
-/* Every visit and call counts where the elder lived when it was noted. */
+/* Checks that the figures count every visit and call at the address where the elder lived when it
+ * was recorded. */
 void check_figures(struct run *run)
 {
     struct months all = {months_around(day_of_instant(TEST_NOW), A_MONTH).first,

@@ -1,4 +1,5 @@
-/* What happens to the elders: entries, sensor signs, moves and merges. */
+/* The simulated events in the elders' lives: records of visits and calls, sensor signals, moves,
+ * and merges of duplicate care files. */
 #include "base/str.h"
 #include "features/care/months/run.h"
 #include "features/sensors/receive.h"
@@ -48,7 +49,7 @@ static void note(struct run *run, struct elder *elder, struct fact fact)
     model_add_fact(elder, fact);
 }
 
-/* The last op has entered her. */
+/* Adds to the model the elder whom the last op has entered in the register. */
 static struct elder *adopt(struct run *run, int grid, int building, int steward)
 {
     struct elder *elder = &run->elders[run->elders_len++];
@@ -77,7 +78,8 @@ void elders_add(struct run *run, int grid)
     run_act(run, by, OP_CARE_BEGIN, elder, "'care':'week'");
     static const enum watch watches[] = {NO_WATCH, NO_WATCH,   CURTAIN,
                                          CURTAIN,  DAILY_CALL, LIFE_SENSOR};
-    /* The last two raise many alerts, which are slow to play, so only some seeds have them. */
+    /* The kinds of monitoring DAILY_CALL and LIFE_SENSOR raise many alerts, which are slow to
+     * simulate, so only some seeds use them. */
     if (run->watched == station) {
         elder->watch = watches[pick(run, run->seed % 3 == 0 ? 6 : 3)];
     } else {
@@ -112,7 +114,8 @@ static const char *say_entry(struct run *run, struct fact fact)
                 fact.back_on != 0 ? TEXT(run, ",'back':%d", (int)fact.back_on) : "");
 }
 
-/* Some entries tell of yesterday, unless the register has been corrected since. */
+/* Picks the day that a record of a visit or call is about: usually today, and sometimes yesterday,
+ * unless the elder's state in the register has been corrected since. */
 static day_number pick_day(struct run *run, const struct elder *elder)
 {
     day_number today = day_of_instant(now_of(run));
@@ -142,7 +145,8 @@ static void blow_whistle(struct run *run, const struct elder *elder)
     run->met[MET_WHISTLE]++;
 }
 
-/* Whatever has become of the case, the alarm has called staff and is still open. */
+/* Closes the open alarm that was raised about an elder (a "whistle"). Whatever has become of the
+ * elder's care case, the alarm must have called staff and still be open. */
 static void end_whistle(struct run *run)
 {
     if (db_int(store_db(hub_of(run)), 0,
@@ -179,7 +183,7 @@ static void enter(struct run *run, struct elder *elder, enum fact_kind kind)
 static void toggle_entry(struct run *run, struct elder *elder)
 {
     struct fact *fact = nullptr;
-    /* An entry that was taken back is the likeliest choice. */
+    /* Pick one of the elder's recent visit or call records, preferably one that was undone. */
     for (int i = 0; i < 4 && (fact == nullptr || !fact->is_undone); i++) {
         size_t back = (size_t)pick(run, 5);
         fact = back < elder->n ? &elder->facts[elder->n - 1 - back] : fact;
@@ -212,8 +216,9 @@ static void open_door(struct run *run, struct elder *elder)
     CHECK_INT(store_begin(hub_of(run)), OK);
     CHECK(sensor_receive(hub_of(run), "aep", &push, now_of(run)));
     CHECK_INT(store_commit(hub_of(run)), OK);
-    /* For the elder's privacy the hub keeps no other openings of her door. Somebody else may live
-     * behind her former one. */
+    /* For privacy, the hub records a door opening only as the first sign of an elder who is thought
+     * to be in hospital. A sensor at a former home does not count, because another person may live
+     * there. */
     if (before.is_in_hospital && !before.has_sign && elder->sensor_grid == elder->grid &&
         elder->sensor_building == elder->building) {
         note(run, elder, (struct fact){.kind = DOOR_OPENED});
@@ -308,7 +313,8 @@ void elders_visit_offline(struct run *run)
 
 /* ---- moves and merges ---- */
 
-/* The new entry begins with her stay in hospital, her failed visit or her absence. */
+/* Accepts an elder's transfer to the area `grid` of the other station. The elder's new record
+ * carries over an open hospital stay, failed visit or absence. */
 static void accept_transfer(struct run *run, struct elder *old, int grid)
 {
     struct person before;
@@ -326,7 +332,8 @@ static void accept_transfer(struct run *run, struct elder *old, int grid)
         model_add_fact(elder, (struct fact){.kind = SAID_HOSPITAL,
                                             .day = day_of_instant(before.state_at),
                                             .at = before.state_at});
-        /* An entry about the day before her arrival would belong to the old station. */
+        /* This undone fact keeps later entries from being dated before the elder's arrival, when
+         * they would belong to the old station. */
         note(run, elder, (struct fact){.kind = SAID_HOSPITAL, .is_undone = true});
     } else if (open.has_failed) {
         note(run, elder, (struct fact){.kind = NO_ANSWER, .day = open.failed_on});

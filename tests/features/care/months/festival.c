@@ -1,8 +1,8 @@
-/* Plays 3 February to 5 March 2027 with a rota of whole and half days, hand-overs, absences, a cold
- * spell and a stay in hospital of a month. The model says who owes each call. She must have had a
- * text and be able to make the call. An elder at home who was not reached must ring at 16:00 sharp,
- * as in versions 0.6 and 0.7. Nobody else may, except on the day on which a stay is not confirmed.
- */
+/* Simulates 3 February to 5 March 2027 with a rota of whole and half days, hand-overs, absences, a
+ * cold spell and a month in hospital. The model says which member owes each call; that member must
+ * have had a text and be able to make the call. An elder at home who was not reached must raise an
+ * alert at 16:00 sharp, as in versions 0.6 and 0.7. No other elder may, except on the day on which
+ * a hospital stay is not confirmed. */
 #include "features/care/months/festival.h"
 
 #include "features/escalation/care_scene.h"
@@ -10,7 +10,8 @@
 
 #define TEXT(...) arena_printf(&play->scene.arena, __VA_ARGS__)
 
-/* Days are those of February, and the stage counts from 24 November. */
+/* These are days of February. The test fixture counts its days from 24 November, so JANUARY_31 is
+ * added to convert them. */
 enum {
     JANUARY_31 = 68,
     FIRST = 3,
@@ -21,7 +22,7 @@ enum {
     COLD = 7,
     THAW = 9,
     DISCHARGE = FIRST + 30, /* 5 March */
-    FORGOTTEN = FIRST + 21  /* Nobody confirms the stay on this day. */
+    FORGOTTEN = FIRST + 21  /* On this day no member confirms the hospital stay. */
 };
 enum { LIU, SUN, GAO, HE, STAFF, ELDERS = 5 };
 static const char *const names[STAFF] = {"liu", "sun", "gao", "he"};
@@ -37,7 +38,7 @@ struct play {
     const char *patient;
     struct ward {
         const char *id;
-        int free_until; /* the last day on which she needs no call */
+        int free_until; /* the last day on which the elder needs no call */
     } elders[ELDERS];
 };
 
@@ -53,13 +54,13 @@ static bool is_duty_day(const struct play *play)
     return play->has_duty_calls && play->day >= HOLIDAY && play->day <= LAST_HOLIDAY;
 }
 
-/* The member whose duty has ended at noon, or -1. */
+/* Returns the staff member whose duty today ends at noon, or -1 if there is none. */
 static int find_morning_caller(const struct play *play)
 {
     return is_duty_day(play) && play->is_morning_only[play->day] ? play->duty[play->day] : -1;
 }
 
-/* Who owes the calls in the afternoon. */
+/* Returns the staff member who must make the daily calls to the elders this afternoon. */
 static int find_caller(const struct play *play)
 {
     return is_duty_day(play) && !play->is_morning_only[play->day] ? play->duty[play->day]
@@ -118,7 +119,8 @@ static void hand_over(struct play *play)
               REASON_NONE);
 }
 
-/* Elder 0 is away, 1 is evacuated, and 2 and 3 get a result by mistake. */
+/* Starts the emergency response to a cold spell, and records a check on four elders: 0 is reached
+ * and 1 is evacuated. Elders 2 and 3 get the same results by mistake, which are undone. */
 static void begin_cold_spell(struct play *play)
 {
     static const char *const buttons[] = {"ward.reached", "ward.moved", "ward.reached",
@@ -191,8 +193,9 @@ static void make_call(struct play *play, struct ward *elder)
     }
 }
 
-/* A duty that ends at noon has noon as its deadline. Its member can still record a call after
- * that, and the steward is told at once of the calls that are left. */
+/* Plays noon of a day whose duty may end then, which makes noon the deadline for its calls. The
+ * member on duty can still record a call afterwards, and the elders' regular worker (steward) is
+ * told at once of the calls that are left. */
 static void pass_noon(struct play *play)
 {
     struct scene *scene = &play->scene;
@@ -219,7 +222,8 @@ static void pass_noon(struct play *play)
     }
 }
 
-/* The patient's call is never listed. Every week the steward is asked, and visits her. */
+/* Plays one day of the patient's hospital stay. An elder in hospital is never listed for a call.
+ * Every week the responsible worker is asked about the stay, and visits. */
 static void keep_stay(struct play *play)
 {
     struct scene *scene = &play->scene;
@@ -240,7 +244,7 @@ static void keep_stay(struct play *play)
     }
 }
 
-/* After the festival the other elders are away. */
+/* Plays the rest of the hospital stay after the festival, with the other elders marked as away. */
 static void finish_stay(struct play *play)
 {
     struct scene *scene = &play->scene;
@@ -264,7 +268,8 @@ static void finish_stay(struct play *play)
     }
 }
 
-/* Returns whether a call was missed. */
+/* Moves the clock to 16:00, the deadline for daily calls, and checks that exactly the elders who
+ * were not reached have an alert. Returns whether there was such an elder. */
 static bool pass_deadline(struct play *play)
 {
     struct scene *scene = &play->scene;

@@ -111,7 +111,7 @@ static void start(struct run *run)
     }
 }
 
-/* The hub does what is due by then. */
+/* Moves the clock to this hour, lets the hub do what is due, and checks its messages. */
 static void wait_until(struct run *run, day_number day, int hour, bool is_day)
 {
     run_set_clock(run, instant_of_day(day, hour * HOUR_S + pick(run, HOUR_S / 2)));
@@ -145,7 +145,8 @@ static void play_day(struct run *run, day_number day)
     check_lists(run, pick(run, FIXED_STAFF));
 }
 
-/* Staff go on at the kiosk, which tells the hub in the last night. Returns the number of days. */
+/* Simulates an outage in which staff work on at the offline kiosk, which syncs in the last night.
+ * Returns the number of days. */
 static int play_outage(struct run *run, day_number first)
 {
     int days = 1 + pick(run, 4);

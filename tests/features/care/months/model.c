@@ -39,7 +39,8 @@ bool model_covers(struct post post, int grid)
            (post.role == MANAGER || (post.grids >> grid & 1U) != 0);
 }
 
-/* A contact ends a failed visit, and so does knowing where the elder is. */
+/* Updates the model of an elder with a fact that says how or where the elder is. Reaching the elder
+ * ends the follow-up of a failed visit, and so does learning where the elder is. */
 static void hear_news(struct story *story, const struct fact *fact)
 {
     story->away_on = fact->day < story->absent_until ? story->away_on : fact->day;
@@ -54,7 +55,8 @@ static void hear_news(struct story *story, const struct fact *fact)
         story->told_on = fact->day;
         story->told_at = fact->at;
         story->sign_at = 0;
-    } else if (fact->kind != PHONED && fact->kind != REACHED) { /* A call can reach a ward. */
+        /* A phone call does not end a hospital stay, because it can reach the elder on the ward. */
+    } else if (fact->kind != PHONED && fact->kind != REACHED) {
         story->is_in_hospital = false;
     }
     story->looked_on = story->absent_until != 0 ? story->absent_until : day_of_instant(fact->at);
@@ -91,7 +93,9 @@ static void hear(struct story *story, const struct fact *fact)
     case SAID_HOME:
         if (story->is_in_hospital != (fact->kind == SAID_HOSPITAL)) {
             hear_news(story, fact);
-        } else if (fact->is_fixed) { /* It was news in one of two merged files. */
+            /* This fact no longer changes whether the elder is in hospital, but it did in one of
+             * two care files that have since been merged, so it still ends a failed visit. */
+        } else if (fact->is_fixed) {
             story->failed_on = 0;
         }
         break;

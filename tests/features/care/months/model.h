@@ -1,5 +1,5 @@
-/* What staff were promised about care, as a list of facts for each elder and the answers that
- * follow from it. It uses no code of the product. */
+/* A model of the care rules as staff were promised them: a list of facts for each elder, and the
+ * expectations that follow. It uses no code of the product. */
 #ifndef FEATURES_CARE_MONTHS_MODEL_H
 #define FEATURES_CARE_MONTHS_MODEL_H
 
@@ -10,7 +10,8 @@
 
 enum { STATIONS = 2, GRIDS = 4, NOBODY = -1, EVERYWHERE = -1, FACTS_MAX = 500, ID_SIZE = 40 };
 
-/* The results of entries, and then what the register and a door sensor say. */
+/* What can be learnt about an elder: first the results of visits and calls, then what the register
+ * of residents and a door sensor say. */
 enum fact_kind {
     SEEN,
     NO_ANSWER,
@@ -36,8 +37,8 @@ struct fact {
     enum fact_kind kind;
     day_number day, back_on;
     instant at;
-    int grid, building;       /* where the elder lived when it was noted */
-    bool is_undone, is_fixed; /* A fixed entry is neither taken back nor restored any more. */
+    int grid, building;       /* where the elder lived when this fact was recorded */
+    bool is_undone, is_fixed; /* A fixed entry can no longer be undone or restored. */
     char op[ID_SIZE];
 };
 
@@ -45,7 +46,7 @@ enum role { GREETER, OFFICER, MANAGER, ENDED };
 struct post {
     enum role role;
     int station;
-    unsigned grids; /* a bit for each */
+    unsigned grids; /* the areas (grids) that the post covers, one bit for each */
 };
 
 enum watch { NO_WATCH, CURTAIN, DAILY_CALL, LIFE_SENSOR };
@@ -56,23 +57,31 @@ struct elder {
     int grid, building, steward, stands_in_for;
     enum watch watch;
     bool is_gone, has_sensor;
-    int sensor_grid, sensor_building; /* where she lived when it was put up */
+    int sensor_grid, sensor_building; /* where the elder lived when the sensor was installed */
     day_number since;
     instant opened_at, merged_at;
     enum transfer transfer;
     instant asked_at;
-    struct fact facts[FACTS_MAX]; /* by their day, and within it as they were noted */
+    /* sorted by their day, and within a day in the order in which they were noted */
+    struct fact facts[FACTS_MAX];
     size_t n;
 };
 
 struct expectation {
-    bool has_failed, is_failure_late; /* The steward follows it up; the manager has it too. */
-    bool is_failure_open;             /* After a merge a doubtful failure may be listed. */
-    bool is_unreached, must_ring;     /* in an emergency response; for two hours */
-    bool is_visit_due;                /* A knock that reached nobody leaves it so. */
+    /* A visit has failed, and the elder's responsible worker must follow it up. Once that is late,
+     * the manager is told too. */
+    bool has_failed, is_failure_late;
+    /* After two care files are merged, it is uncertain whether a failed visit is still listed, so
+     * the checks accept either. */
+    bool is_failure_open;
+    /* The elder was not reached in an emergency response. After two hours of that, an alert must
+     * ring. */
+    bool is_unreached, must_ring;
+    bool is_visit_due; /* A visit stays due after a knock that reached nobody. */
     bool is_in_hospital, has_sign, is_asked, is_answer_late, is_unconfirmed;
     bool is_curtain_unkept, may_be_unkept, may_have_alert;
-    day_number failed_on, away_on, absent_until; /* These go on after a transfer. */
+    /* These dates carry over when the elder is transferred to another station. */
+    day_number failed_on, away_on, absent_until;
 };
 
 static inline int station_of_grid(int grid)
@@ -82,9 +91,11 @@ static inline int station_of_grid(int grid)
 
 void model_add_fact(struct elder *elder, struct fact fact);
 struct expectation model_expect(const struct elder *elder, instant now);
-/* Whether somebody with this post may be a steward at the station. */
+/* Returns whether somebody with this post may be the worker responsible for a care file (its
+ * steward) at the station. */
 bool model_is_in_post(struct post post, int station);
-/* Whether the post covers the grid's files, whoever their steward is. */
+/* Returns whether the post covers all care files of the area `grid`, whoever is responsible for
+ * each. */
 bool model_covers(struct post post, int grid);
 
 #endif

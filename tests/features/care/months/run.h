@@ -1,4 +1,5 @@
-/* One seed's months: a hub with two stations and a kiosk, and the model beside it. */
+/* The state of one simulation of several months of elder care: a hub with two stations and a kiosk,
+ * and the reference model (model.h) that they are compared with. */
 #ifndef FEATURES_CARE_MONTHS_RUN_H
 #define FEATURES_CARE_MONTHS_RUN_H
 
@@ -56,16 +57,19 @@ enum situation { SITUATION_LIST(SITUATION_ENUM) SITUATIONS };
 struct run {
     struct stage stage;
     struct rng rng;
-    struct arena arena; /* It is emptied every day. */
+    struct arena arena; /* This arena is emptied every simulated day. */
     int64_t seed, *met;
     bool is_verbose;
-    int watched; /* Only this station has watches, so nothing about the other one may ring. */
-    struct clerk clerks[STAFF_MAX + STATIONS]; /* The last are the stations' building heads. */
+    /* The index of the only station whose elders have daily monitoring. The other station must
+     * raise no alert. */
+    int watched;
+    /* The staff accounts, followed by one building rep for each station. */
+    struct clerk clerks[STAFF_MAX + STATIONS];
     struct post posts[STAFF_MAX];
     struct elder elders[ELDERS_MAX];
     int staff_len, elders_len;
-    char op[ID_SIZE];      /* the last one */
-    char whistle[ID_SIZE]; /* the open alarm, or "" */
+    char op[ID_SIZE];      /* the id of the last op */
+    char whistle[ID_SIZE]; /* the id of the open alarm about an elder, or "" */
     instant heard_until;
     day_number told_on[STATIONS], told_of_transfer_on[STATIONS];
 };
@@ -94,14 +98,15 @@ static inline int pick(struct run *run, int n)
 
 void run_set_clock(struct run *run, instant at);
 void run_fail(const struct run *run, const struct elder *elder, const char *what);
-/* Makes an op at the hub, a second later. `fields` is JSON with ' for ", and `elder` may be NULL.
- * Only an open alert may have it refused. */
+/* Advances the clock by a second and makes an op at the hub as the staff member `by`. `fields` is
+ * JSON with ' for ", and `elder` may be NULL. A refusal fails the test unless an open alert causes
+ * it. */
 bool run_act(struct run *run, int by, enum op_kind kind, const struct elder *elder,
              const char *fields);
 
 /* ---- elders.c ---- */
 
-/* NULL if the draw finds no open file. */
+/* Picks a random elder. Returns NULL if the draw finds no open care file. */
 struct elder *elders_pick(struct run *run);
 void elders_add(struct run *run, int grid);
 void elders_visit(struct run *run);
@@ -111,14 +116,14 @@ void elders_change(struct run *run);
 /* ---- staff.c ---- */
 
 void staff_hire(struct run *run, struct post post);
-/* Somebody who may be a steward there. */
+/* Picks a staff member who may be responsible for a care file at this station. */
 int staff_pick(struct run *run, int station);
 void staff_change(struct run *run);
 
 /* ---- checks.c ---- */
 
 void check_lists(struct run *run, int viewer);
-/* Of the messages since the last call. */
+/* Checks the notifications that the hub has made since this function last ran. */
 void check_messages(struct run *run, bool is_day);
 void check_figures(struct run *run);
 

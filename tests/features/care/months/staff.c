@@ -1,11 +1,12 @@
-/* Changes of post, and hand-overs. */
+/* Simulates changes of staff members' posts, and hand-overs of care files between them. */
 #include "base/scope.h"
 #include "base/str.h"
 #include "core/staff/member.h"
 #include "features/care/months/run.h"
 #include "support/check.h"
 
-/* The releases made this op without `narrows`, so a lost grid kept its files. */
+/* Submits a change of a staff member's post. Earlier releases made this op without `narrows`, so
+ * the member kept the care files of an area (grid) that the new post does not cover. */
 static void submit_post(struct run *run, int who, struct post post, bool narrows)
 {
     static const enum member_role roles[] = {MEMBER_GREETER, MEMBER_OFFICER, MEMBER_HEAD};
@@ -53,8 +54,9 @@ int staff_pick(struct run *run, int station)
     return model_is_in_post(run->posts[who], station) ? who : station;
 }
 
-/* She loses the files that her new post does not allow, and those of the grids that she has lost.
- */
+/* Changes a staff member's post at the hub and in the model. The member loses the care files that
+ * the new post does not allow, and, if the op has `narrows`, those of areas that the post no longer
+ * covers. */
 static void change_post(struct run *run, int who, struct post post, enum situation situation)
 {
     bool narrows = pick(run, 5) != 0;
@@ -86,7 +88,8 @@ static void give(struct run *run, struct elder *elder, int to)
     elder->steward = to;
 }
 
-/* Files that were lent come back, or else she lends most of hers. The stand-in keeps his own. */
+/* Begins or ends a staff member's leave. Care files that the member has lent to a stand-in come
+ * back; otherwise the member lends most of them. The stand-in's own files are not affected. */
 static void take_leave(struct run *run, int who)
 {
     int station = run->posts[who].station, other = staff_pick(run, station);
@@ -162,7 +165,7 @@ void staff_change(struct run *run)
         hand_over(run, who);
     } else {
         take_leave(run, who);
-        if (choice <= 10) { /* The leave is called off. */
+        if (choice <= 10) { /* A second call of take_leave cancels the leave. */
             take_leave(run, who);
         }
     }

@@ -9,7 +9,7 @@ set_tests_properties(people_registers PROPERTIES
 yizhan_long_programs(import_registers)
 yizhan_long_tests(people_registers)
 
-# Only Debian's own Python has its openpyxl and xlwt.
+# These tests need Debian's own Python, which has Debian's openpyxl and xlwt.
 foreach(name xls libreoffice)
   add_test(NAME people_${name}
     COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/test_${name}.py)

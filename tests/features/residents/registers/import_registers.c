@@ -1,6 +1,6 @@
-/* import_registers DB FILE… imports each file into the empty register of station demo, and prints
- * what the preview said and what is stored afterwards, in the form of expected.txt. It vouches for
- * every doubtful row. */
+/* import_registers DB FILE… imports each file into the empty register of residents of the station
+ * demo, and prints what the preview said and what is stored afterwards, in the format of
+ * expected.txt. It accepts every row that the import marks as doubtful. */
 #include <stdio.h>
 #include <stdlib.h>
 
@@ -97,7 +97,8 @@ int main(int argc, char **argv)
                                        .lang = LANG_ZH,
                                        .choices = IMPORT_TAKE_ALL},
                argv[i], &arena);
-        /* store_rollback would have the content read again. */
+        /* Roll back to a savepoint, because store_rollback would make the store read the content
+         * again. */
         db_run(store->db, "ROLLBACK TO empty", "");
         heads_forget(store);
         numbers_forget(store);

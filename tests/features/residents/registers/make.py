@@ -22,7 +22,8 @@ def card(born, sex):
 
 
 def table(text):
-    """Cells are separated by "|". A cell that begins with "#" is stored as a number."""
+    """Parses a table from text. Cells are separated by "|", and one that begins with "#" is stored
+    as a number."""
     return [[float(cell[1:]) if cell[:1] == "#" else cell.replace("\\n", "\n") or None
              for cell in line.strip().split("|")] for line in text.strip().splitlines()]
 
@@ -49,7 +50,8 @@ def write_xlsx(name, text, merged=""):
 
 
 def write_runs(name, texts, shared=False):
-    """Replaces texts by runs with fonts of their own. A run is a text and 1 if it is struck."""
+    """Replaces cell texts in the workbook file `name` with rich text. `texts` maps each text to its
+    runs; a run is a text and a flag, which is 1 if it is struck through."""
     with zipfile.ZipFile(HERE / name) as file:
         parts = {part: file.read(part).decode() for part in file.namelist()}
     page, strings = "xl/worksheets/sheet1.xml", ""
@@ -245,7 +247,7 @@ sheet = add_sheet(book, "Sheet1", f"""
     吴冬至|纺机新村|#5|#201|||1.39E+10
     郑大寒|纺机新村|#5|#202|||139****0107
     """)
-sheet["D3"] = datetime.date(2026, 2, 1)  # The clerk typed 2-1.
+sheet["D3"] = datetime.date(2026, 2, 1)  # The clerk typed 2-1, which Excel has turned into a date.
 sheet["D3"].number_format = 'm"月"d"日"'
 book.save(HERE / "25-spoilt-by-excel.xlsx")
 

@@ -31,7 +31,8 @@ class LibreOfficeTest(Importing):
         return [block.splitlines()[1:] for block in blocks]
 
     def test_both_formats_agree(self):
-        # The stray cells of number 27 lie outside the rows and columns that Excel 97 has.
+        # File 27 is skipped, because its stray cells lie outside the rows and columns that Excel 97
+        # has.
         files = [self.make("formulas.xlsx", IDENTITY),
                  self.make("rounded.xlsx", float(IDENTITY[:17]) * 10),
                  *(file for file in sorted(HERE.parent.glob("*/*.xlsx")) if file.name[:2] != "27")]

@@ -1,4 +1,5 @@
-"""Every register in this folder gives what expected.txt says, in a real database."""
+"""Tests that importing each register of residents in this folder into a real database gives what
+expected.txt says."""
 
 import os
 import pathlib
@@ -36,7 +37,8 @@ def read_expected():
 
 
 def cells_alike(text):
-    """The further cells of a grouped remark, which ends like this: 格：C5, C8–C20."""
+    """Returns the names of the further cells that an import remark about several cells lists at its
+    end, as in 格：C5, C8–C20."""
     runs = re.findall(r"([A-Z]+)(\d+)(?:–[A-Z]+(\d+))?", text.partition(" 格：")[2])
     return [f"{column}{row}" for column, first, last in runs
             for row in range(int(first), int(last or first) + 1)]
@@ -70,7 +72,8 @@ UNKNOWN = "魑魅"
 
 
 def spoil(table):
-    """Yields a cell's name, whether its row is a header or total, and the spoilt table."""
+    """Yields copies of the CSV table with an unknown word put into one cell, as (the cell's name,
+    whether its row is a header or total, the copy)."""
     rows = [line.split(",") for line in table.splitlines()]
     for y, row in enumerate(rows):
         for x, text in enumerate(row):
@@ -98,7 +101,8 @@ class Importing(unittest.TestCase):
         return files
 
     def read(self, files, program=BIN / "import_registers"):
-        copy = shutil.copy(self.db, self.folder / "copy.db")  # Each run makes keys of its own.
+        # Each run of the program gets a fresh copy of the database, because it makes its own keys.
+        copy = shutil.copy(self.db, self.folder / "copy.db")
         blocks = run(program, copy, *files).split("file\t")[1:]
         self.assertEqual(len(blocks), len(files))
         return blocks
@@ -114,7 +118,8 @@ class RegistersTest(Importing):
         blocks = self.read(self.write([table for _, _, table in cases]))
         for (cell, is_frame, table), block in zip(cases, blocks):
             with self.subTest(table):
-                # Where a header or total is no longer recognised, the refusal names another cell.
+                # If the unknown word keeps a header or total row from being recognised, the
+                # import's error names another cell.
                 if not (is_frame and "\nmistakes\t" in block):
                     self.assertRegex(block.partition("\n")[2], rf"\b{cell}\b")
 
@@ -128,7 +133,8 @@ class RegistersTest(Importing):
         self.assertEqual(len(plain["stored"]), 1)
         for result in others:
             self.assertEqual((result["mistakes"], result["stored"]), ([], plain["stored"]))
-        # Another estate is not taken for this one, nor a count for a building.
+        # A title that names another estate must not be read as this estate, nor a count of
+        # buildings as a building's number.
         for result in (*read_below(["阳光花园共 352 户"], "2栋1单元501"),
                        *read_below(["本小区共 2 栋"], "1单元501")):
             self.assertEqual((result["mistakes"], result["stored"]), (["B4"], []))

@@ -1,4 +1,5 @@
-"""Excel 97 files and web pages are read by their content, and a damaged one is only refused."""
+"""Tests that Excel 97 files and web pages are recognised by their content, and that a damaged file
+is refused without a crash."""
 
 import datetime
 import io
@@ -53,7 +54,8 @@ def renamed(file, name):
 
 
 def with_formula(result, after=b"", kind=6):
-    """xlwt cannot save a formula's result, so this adds the cell C2 before the last record."""
+    """Returns an .xls file whose cell C2 is a formula with this cached result. xlwt cannot save a
+    result, so the cell's record is inserted before the last record."""
     stream = workbook(HEADER, ZHAO[:2]).get_biff_data()
     formula = record(kind, struct.pack("<3H", 1, 2, 15) + result + bytes(8))
     return packed(stream[:-4] + formula + after + stream[-4:])
@@ -194,7 +196,8 @@ class XlsTest(Importing):
             self.assertRegex(said, "mistakes\t.*另存为.*xlsx")
 
     def test_every_cell_record_of_excel_97_is_read(self):
-        """Other tests read formulas and shared texts. No further record holds a cell's value."""
+        """These are all the record types that hold a cell's value, except formulas and shared
+        strings, which other tests read."""
         number, text = struct.pack("<d", ZHAO[2]), b"\x0b\0\0" + b"13900000101"
         short = struct.pack("<I", 1941 << 2 | 2)
         stream = workbook(HEADER, ZHAO[:2]).get_biff_data()

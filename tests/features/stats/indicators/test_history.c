@@ -1,4 +1,4 @@
-/* Figures that must neither flatter nor change afterwards. */
+/* Tests that a station's statistics neither look better than the facts nor change afterwards. */
 #include "base/scope.h"
 #include "core/migrations/migrations.h"
 #include "core/store/journal/journal.h"
@@ -80,7 +80,9 @@ static void begin(struct scene *scene)
     hire(&scene->world, "li", MEMBER_HEAD, "demo", &scene->head);
 }
 
-/* The migration must give what the hub has recorded op by op: world_stop rebuilds and compares. */
+/* Ends the test by dropping the tables for statistics and recreating them by their migration. That
+ * must give what the hub recorded op by op, which world_stop checks by rebuilding from the op
+ * log. */
 static void end(struct scene *scene)
 {
     struct db *db = store_db(scene->world.hub.store);
@@ -196,7 +198,8 @@ static void test_past_months_keep_their_content(void)
     end(&scene);
 }
 
-/* Older kiosks count calendar days, and so may ask for a Saturday. */
+/* Older kiosks count a postponement in calendar days, and so may ask for a Saturday. The hub must
+ * move the due time to Monday. */
 static void test_delay_to_a_day_off(void)
 {
     struct scene scene;

@@ -1,5 +1,6 @@
-/* Through weeks of a station's life, with its late entries, corrections, imports and walls, the
- * kept key figures must always equal the content's figures, counted anew. */
+/* Simulates weeks at a station, with late entries, corrections, imports and public boards. The
+ * cached key figures must always equal the matching figures of the content, counted from
+ * scratch. */
 #include "base/scope.h"
 #include "features/stats/key_figures/summary.h"
 #include "support/check.h"
@@ -18,7 +19,8 @@ static const char *const ids[KEY_FIGURES] = {[KEY_FILED] = "filed",
                                              [KEY_ON_TIME_RATE] = "in-time",
                                              [KEY_SATISFACTION] = "satisfied"};
 
-/* `seen` adds up the amounts, to show that the life has had some of each. */
+/* Checks the cached sums of the key figures against a fresh count. `seen` adds up the amounts, to
+ * show that the simulated history has had some of each figure. */
 static void compare(const struct key_station *station, struct months months,
                     const struct key_sums *sums, int64_t *seen, struct arena *arena)
 {
@@ -43,7 +45,8 @@ static void compare(const struct key_station *station, struct months months,
     }
 }
 
-/* Every figure of the content, also a filtered one, is the same when counted from row totals. */
+/* Checks that every figure that the content defines, also a filtered one, is the same when it is
+ * counted from the cached totals. */
 static void compare_totals(struct key_cache *cache, const struct key_station *station,
                            struct months months, struct arena *arena)
 {

@@ -1,4 +1,5 @@
-"""A report changes nothing at its own hub, and gives an empty hub the same figures and events."""
+"""Tests importing an exported report: it changes nothing at the hub that made it, and gives an
+empty hub the same figures and events."""
 
 import pathlib
 import re
@@ -20,7 +21,7 @@ EVENTS = """日期,活动名称,参加人数,时长,网格
 2024-04-02,包粽子,30,90分钟,银发网格
 2024-06-03,"=猜灯谜,""夜场""\",12,2小时,
 """
-# One event is in no grid, so a report by grid gives only the total of the events.
+# One event belongs to no area (grid), so a report by area gives only the total of the events.
 BY_GRID = ["events % 2", "settled % g1 3", "settled % g2 4"]
 EXPECTED = {
     "form/by-grid": BY_GRID,
@@ -28,7 +29,7 @@ EXPECTED = {
                             "volunteer-hours % 210"],
     "overview/year": BY_GRID + ["attendance % 42", "leaflets % 500", "volunteer-hours % g1 90",
                                 "volunteer-hours % g2 120"],
-    # A report omits the length of an imported event, which may be a guess.
+    # The exported report omits the duration of an imported event, because that may be a guess.
     "events": ["2024-04-02 包粽子||g1 30 120", '2024-06-03 =猜灯谜,"夜场"|| 12 120'],
 }
 FORMS = (("zh", "xlsx", "2024", "2024"), ("zh", "csv", "2024-q2", "2024-04..06"),

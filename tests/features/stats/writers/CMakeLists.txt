@@ -1,5 +1,5 @@
 set(here ${CMAKE_CURRENT_SOURCE_DIR})
-# Debian's own Python: it has Debian's openpyxl.
+# These tests need Debian's own Python, which has Debian's openpyxl.
 add_test(NAME paper_files COMMAND ${Python3_EXECUTABLE} -B ${here}/test_files.py)
 add_test(NAME counter_papers COMMAND ${Python3_EXECUTABLE} -B ${here}/test_browser.py)
 yizhan_long_tests(paper_files counter_papers)

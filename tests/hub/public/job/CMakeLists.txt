@@ -8,5 +8,5 @@ endforeach()
 
 yizhan_sample(job_page opening the_contact the_steps)
 
-# In CI, job_page takes the same steps without a browser.
+# In CI, job_page covers the same actions without a browser, so this test is marked as an extra one.
 yizhan_extra_tests(job_browser)

@@ -1,4 +1,5 @@
-"""A real hub whose station has two partners, and whose links a phone can open."""
+"""A fixture with a real hub whose station has two outside partners, and whose links to their jobs a
+phone can open."""
 
 import os
 import pathlib

@@ -1,4 +1,5 @@
-"""A clerk notes a call, reads it back and corrects it, also after the job was passed on."""
+"""Tests a clerk who enters a request from a phone call, reads it back and corrects it, also after
+it was passed to a partner as a job."""
 
 import html
 import pathlib
@@ -57,7 +58,8 @@ class AmendTest(JobTest):
         return self.staff.submit(form, form.shown | fields)
 
     def amend(self, **answers):
-        """A choice may bring further questions, so the form is sent again as a browser would."""
+        """Corrects the request's answers on its staff page. A choice may reveal further questions,
+        so the form is sent a second time, as in a browser."""
         self.assertIn(self.form, self.staff.get(self.path).links)
         page = self.staff.get(self.form)
         for _ in range(2):
@@ -71,7 +73,8 @@ class AmendTest(JobTest):
         return page
 
     def read_job(self):
-        """Returns the paper and the party's page."""
+        """Returns the text of the printed job slip, and the text of the page that its QR code opens
+        for the partner."""
         slip = self.staff.get("/counter/job_slip/" + self.ticket)
         link = scan(slip.body.decode())[len(self.url):]
         return text(slip).split("派工单单号")[1], text(Client(self.hub.port).get(link))

@@ -45,7 +45,8 @@ class BrowserTest(JobTest, FormTest):
             self.browser.screenshot("%s/job-%s-%d.png" % (folder, name, self.has_scripts))
 
     def check(self, name):
-        """axe-core needs scripts."""
+        """The axe-core accessibility check runs only while scripts are on, because it needs
+        them."""
         self.keep_picture(name)
         self.assertLessEqual(self.browser.value("document.documentElement.scrollWidth"), SIZE[0])
         if self.has_scripts:
@@ -72,7 +73,7 @@ class BrowserTest(JobTest, FormTest):
                          ("passed", 3))
 
     def print_slip(self):
-        """Returns what zbar reads on the page as it is laid out for paper."""
+        """Opens the job slip in its print layout, and returns what zbar reads from its QR code."""
         browser, picture = self.browser, pathlib.Path(self.stage.folder, "slip.png")
         self.assertIn("还没给对方发消息", browser.text())
         self.check("request")

@@ -1,4 +1,5 @@
-"""The link of a job at a real hub: what it shows to whom, and when it ends."""
+"""Tests the link that an outside partner gets for a job, at a real hub: what its page shows to
+whom, and when it stops working."""
 
 import datetime
 import html
@@ -18,7 +19,7 @@ WORDS = "三楼东户的软管<b>"
 
 
 def text(page):
-    """Without markup and spaces, and so without the random ids."""
+    """Returns the page's text without spaces and markup. That also removes the random ids."""
     words = re.sub(r"<(style|script).*?</\1>|<[^>]*>", "", page.body.decode(), flags=re.S)
     return re.sub(r"\s", "", html.unescape(words))
 
@@ -126,7 +127,7 @@ class LinkTest(JobTest):
             self.assertIn("正在漏水", text(self.phone.get(target)), damaged)
         self.assertEqual(self.count_ops(), before)
 
-        # The link is as private as the request.
+        # A staff member who may not open the request cannot get its job slip and link either.
         slip = self.sign_in_as(self.li).get("/counter/job_slip/" + self.ticket)
         self.assertEqual(slip.status, 404)
         self.assertIn("派工单和链接", text(self.staff.get("/counter/admin/log")))
@@ -171,7 +172,7 @@ class LinkTest(JobTest):
         self.note_answer("no")
         self.assertNotIn(PHONE, text(self.post("look", nonce="1" * 32)))
 
-        # Her yes to one party is none to the next.
+        # The resident's consent for one partner does not carry over to the next partner.
         self.note_answer("yes")
         self.act("/transfer", "transfer", to="job:owners")
         self.assert_closed(410)
@@ -199,12 +200,13 @@ class LinkTest(JobTest):
         self.assertEqual(self.get("?photo=" + photo).body[:2], b"\xff\xd8")
         self.assertNotIn("换了接头", repr(self.hub.rows("SELECT body FROM op")))
 
-        # It was not mended, so the earlier report is no answer any more.
+        # The leak was not mended and the request is reopened, so the partner's earlier report no
+        # longer counts.
         self.hub.ctl("request", self.ticket, "redo", "--by", "wang", "--note", "还在漏")
         self.assertIn("还没办好", text(self.get()))
         self.assertEqual(self.post("finish", jpeg, nonce="3" * 32, note="换了接头").status, 409)
 
-        # The next party sees a photo only while staff release it.
+        # The next partner sees the first partner's photo only while staff have released it.
         self.act("", "job_recall")
         earlier, self.path = self.path, self.pass_on()
         self.assertEqual(self.get("?photo=" + photo).status, 404)
@@ -235,7 +237,8 @@ class LinkTest(JobTest):
         self.act("/delay", "delay", why="2")
         slip = scan(self.staff.get("/counter/slip/" + self.ticket).body.decode())[len(self.url):]
         self.assertEqual(text(self.phone.get(slip)).count("在等材料"), 2)
-        self.post("finish", note="好了")  # Only the history keeps the reason.
+        # Once the job is finished, the reason for the delay appears only in the ticket's history.
+        self.post("finish", note="好了")
         self.assertEqual(text(self.phone.get(slip)).count("在等材料"), 1)
 
     def test_finished_work_is_confirmed_without_a_second_form(self):
@@ -313,7 +316,8 @@ class LinkTest(JobTest):
         self.assert_closed(410)
         self.assertEqual([self.phone.get(path).status for path in (kept_path, later)], [200, 200])
 
-        # Without the journal nobody knows that it was taken back.
+        # After a restore without the journal, the hub cannot know which jobs were recalled, so it
+        # locks their links.
         self.restore(copy, "--no-journal")
         self.assertEqual(self.job_states(self.ticket), ["passed"])
         for self.path in (recalled, later, kept_path):

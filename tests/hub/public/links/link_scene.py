@@ -50,7 +50,8 @@ class LinkTest(PageTest):
         return connection
 
     def read(self, connection, url):
-        """Follows redirects as a browser does. The page has the `url` that it ends at."""
+        """Reads the response to the request for `url`, and follows redirects as a browser does. The
+        returned page's `url` is the final address."""
         for _ in range(3):
             answer = connection.getresponse()
             page = Page(answer.status, answer.getheader("Location"), answer.read(), True)

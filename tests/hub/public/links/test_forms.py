@@ -29,7 +29,9 @@ class Forms(LinkTest):
         return self.hub.rows("SELECT ticket FROM op WHERE kind = 'file' AND kiosk = 'hub'")
 
     def upload(self, megabytes, wait=lambda: None):
-        """Answers come before and after the photo, which is no picture."""
+        """Posts a report with a photo of this size, calling `wait` before the last byte, and
+        returns the resulting page. The form has answers both before and after the photo, which is
+        not a valid picture."""
         first = {"nonce": os.urandom(16).hex(), **ANSWERS}
         last = {"f.a.place.words": WORDS, "f.consent": "1"}
         parts = [*((name.encode(), value.encode()) for name, value in first.items()),
@@ -45,7 +47,8 @@ class Forms(LinkTest):
         return self.read(connection, url)
 
     def test_no_room_for_the_photos(self):
-        # No upload ends before all have nearly arrived, and together they exceed the hub's 64 MB.
+        # Eight uploads are held open at once, and together exceed the 64 MB that the hub allows for
+        # uploads.
         crowd = threading.Barrier(8, timeout=PATIENCE_S)
         with concurrent.futures.ThreadPoolExecutor(8) as pool:
             pages = list(pool.map(lambda _: self.upload(12, crowd.wait), range(8)))
@@ -62,7 +65,7 @@ class Forms(LinkTest):
             self.assertEqual(fields["f.a.place.words"], WORDS)
             self.assertIn("/T/", self.open(page.url, fields).url)
             self.assertEqual(len(self.filed()), count)
-        # The page for staff says so too.
+        # The staff web page also explains that a form is too long.
         status, text = self.staff.ask("/counter/jot", {"what": "x" * 20000})
         self.assertEqual((status, "内容太长" in text, "too long" in text), (413, True, True))
 

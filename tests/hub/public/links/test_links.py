@@ -14,7 +14,7 @@ ENDINGS = ("?from=singlemessage&isappinstalled=0", "&from=timeline", "%3Ffrom%3D
 
 
 def pass_on(link):
-    """The forms in which the link may arrive."""
+    """Returns the variants in which the link may arrive after people and apps have passed it on."""
     head, _, tail = link.rpartition("/")
     return [link, link.lower(), link.upper(), *(link + end for end in ENDINGS),
             head + "/" + "".join("%%%02X" % ord(letter) for letter in tail)]
@@ -26,7 +26,8 @@ def title(page):
 
 class Links(LinkTest):
     def check_passed_on(self, link):
-        """Each form leads to the same page, whose own links work too."""
+        """Checks that each damaged variant of the link leads to the same page, whose own links work
+        too."""
         right = self.open(link)
         for damaged in pass_on(link):
             page = self.open(damaged)
@@ -63,7 +64,7 @@ class Links(LinkTest):
     def test_with_a_path(self):
         self.begin_behind_nginx("/yizhan")
         slip = self.check_printed_links()
-        # A slip from before the address had a path works too.
+        # A slip that was printed before the hub's public URL had the path /yizhan works too.
         self.assertEqual(self.open(slip.replace("/YIZHAN", "")).status, 200)
         for path in ("/metrics", "/YIZHAN/metrics", "/yizhan/T/../metrics", "/typo"):
             page = self.open(self.origin + path)

@@ -23,7 +23,7 @@ static void test_paths(struct arena *arena)
         {"/s//DEMO//Activities/small.2027-01-13...", "/S/demo/activities/small.2027-01-13"},
         {"/S/demo，快来报名", "/S/demo"},
         {"/counter/matter/0012345678/done。", "/counter/matter/0012345678/done"},
-        /* These are left as they are. */
+        /* These paths are not changed by the repair. */
         {"/T/", "/T/"},
         {"/S/<b>", "/S/<b>"},
         {"/S/%00", "/S/%00"},

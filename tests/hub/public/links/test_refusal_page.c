@@ -1,4 +1,5 @@
-/* A refusal in plain text becomes a page for people, and stays as it is for programs. */
+/* Tests that a plain-text HTTP error becomes an HTML page for people, and stays as it is for
+ * programs. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -48,7 +49,8 @@ static void test_pages(unsigned port)
         {"/counter/in?status=429", FORM, "badge=YZB", 429, "30 seconds", "YZB"},
         {"/counter/jot?status=0", FORM, NONCE NONCE NONCE, 413, "内容太长", "bare"},
         {"/typo?status=404", "Accept: text/html\r\n", nullptr, 404, "find this page", "bare"},
-        /* Programs, the technician, and the script that uploads a picture read the text. */
+        /* These errors stay plain text, because programs, the technician, and the script that
+         * uploads a picture read them. */
         {"/typo?status=404", "", nullptr, 404, "bare", "<html"},
         {"/healthz?status=503", "Accept: text/html\r\n", nullptr, 503, "bare", "<html"},
         {"/counter/picture?status=422", FORM, "a=1", 422, "bare", "<html"},
@@ -83,7 +85,8 @@ static void test_the_sieve_takes_pieces_of_any_size(void)
         http_sieve_fini(&sieve);
     }
     struct http_sieve sieve = {};
-    http_sieve_feed(&sieve, form.data + 2, form.len - 2); /* It is no multipart form any more. */
+    /* Without its first two bytes, the body is no longer a multipart form. */
+    http_sieve_feed(&sieve, form.data + 2, form.len - 2);
     CHECK(sieve.is_overfull);
     http_sieve_fini(&sieve);
 }

@@ -1,4 +1,5 @@
-# The classes use a real hub with plain HTTP, with a real kiosk and with Chromium.
+# The test classes use a real hub, in turn with plain HTTP requests, with a real kiosk and with
+# Chromium.
 foreach(name IN ITEMS Forms Kiosk Browser)
   string(TOLOWER "report_${name}" test)
   add_test(NAME ${test} COMMAND ${Python3_EXECUTABLE} -B test_report.py ${name}Test

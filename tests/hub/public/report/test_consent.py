@@ -1,4 +1,5 @@
-"""A phone, a clerk's form and a request's page decide what a system reads at a real hub."""
+"""Tests at a real hub that a resident's consent, given on a phone, in a clerk's form or on the
+request's staff page, decides what an outside system may read."""
 
 import json
 import re

@@ -1,4 +1,5 @@
-"""Words of a crisis in a form on a phone, and the mark that staff see."""
+"""Tests words of a personal crisis typed into a form on a phone, and the warning that staff then
+see."""
 
 import ending
 from hub.public.report.test_report import HOLE, ReportTest, Tab

@@ -1,4 +1,5 @@
-"""Reports by code at a real hub. Each poster's address is read from its printed QR code by zbar."""
+"""Tests reporting a problem by scanning a poster's QR code, at a real hub. Each poster's URL is
+read from its printed code by zbar."""
 
 import datetime
 import html
@@ -36,7 +37,7 @@ def scan(page):
 
 
 class Officer:
-    """The poster hangs in her grid."""
+    """A community worker in whose area the test's poster hangs."""
 
     def __init__(self, hub):
         said = hub.ctl("staff", "add", "--id", "liu", "--name", "刘姐", "--role", "officer",
@@ -266,7 +267,8 @@ class FormsTest(ReportTest):
         self.assertIn("验证码短信现在发不出去", self.staff.ask("/counter/ledger/phone-pages")[1])
 
     def test_a_danger_needs_no_code(self):
-        """The reports are more than one phone number may make of other things."""
+        """A report of danger needs no confirmation code by text message, and may be sent more often
+        from one phone number than the limit for other requests allows."""
         texts = self.ask_for_codes()
         flood = {"f.a.place.at": HOLE["f.a.place.at"], "f.a.depth": "knee", "f.name": "王",
                  "phone": "13800001234", "f.consent": "1", "join": "own"}
@@ -353,7 +355,8 @@ class FormsTest(ReportTest):
 
 class KioskTest(ReportTest):
     def print_card(self, kiosk):
-        """Returns the link for phones, which prints after the card."""
+        """Prints a rider's card at the kiosk, and returns the link for phones, which is printed
+        after the card."""
         count = len(kiosk.slips())
         kiosk.tap("visitor.rider")
         card = Rider(kiosk).get_card()
@@ -423,7 +426,8 @@ class BrowserTest(ReportTest):
                                                 "report-%s-%d.png" % (name, width)))
 
     def take_photo(self, browser, selector):
-        """Opening the camera and taking the picture count as a tap each."""
+        """Puts the test photo into the file input. That counts as two taps, for opening the camera
+        and taking the picture."""
         node = browser.ask("Runtime.evaluate", expression="document.querySelector(%r)" % selector)
         browser.ask("DOM.setFileInputFiles", objectId=node["result"]["objectId"],
                     files=[self.photo])

@@ -13,5 +13,6 @@ yizhan_long_tests(test_public_confirm)
 yizhan_sample(phone_station_pages every_link_leads_to_a_page booking
   nothing_is_offered_until_the_operator_turns_it_on)
 
-# In CI, phone_station_pages uses these pages without a browser.
+# In CI, phone_station_pages covers these pages without a browser, so this test is marked as an
+# extra one.
 yizhan_extra_tests(phone_station_browser)

@@ -1,4 +1,5 @@
-/* Returns what breaks the rules of the phone's look on the open page, as sentences. */
+/* Returns a sentence for each way in which the open page breaks the layout rules for phones, such
+ * as a tap target that is too small. */
 (() => {
   const TARGET = 47.5, TEXT = 16;
   const faults = new Set(), range = document.createRange();
@@ -20,7 +21,7 @@
     }
   }
 
-  /* A link may react in the box of its ::after, and a tick in its label. */
+  /* A link's tap area may be the box of its ::after, and a checkbox's tap area may be its label. */
   for (const control of document.querySelectorAll("a[href], button, summary, select, textarea, input")) {
     if (!isSeen(control)) continue;
     const box = (control.closest("label") ?? control).getBoundingClientRect(), after = getComputedStyle(control, "::after");

@@ -33,7 +33,8 @@ class BrowserTest(StationTest):
                 self.browser.screenshot(f"{os.environ['YIZHAN_SHOTS']}/station-{name}-{width}.png")
 
     def race(self, kiosk, day, has_scripts, is_kiosk_first=False):
-        """Both see the last place, and then both ask for it."""
+        """Two visitors, one on a phone and one at the kiosk, see that one place is left, and then
+        both try to book it."""
         browser = self.browser
         session = f"small.2027-01-{12 + day}"
         browser.ask("Emulation.setScriptExecutionDisabled", value=not has_scripts)
@@ -117,7 +118,8 @@ class BrowserTest(StationTest):
         browser.value("""(party => { party.value = 2;
                        party.dispatchEvent(new Event("input", {bubbles: true})); })
                       (document.querySelector("[name='f.seats']"))""")
-        self.assertEqual(browser.value(chosen), "21:00")  # Two do not fit into the last turn.
+        # A party of two does not fit into the last time slot.
+        self.assertEqual(browser.value(chosen), "21:00")
         browser.click(".turns > :nth-child(2) input")
         self.check("turns")
         browser.follow("form button")
@@ -179,7 +181,8 @@ class BrowserTest(StationTest):
         browser.follow("#kept a")
         self.assertEqual(browser.value("location.pathname"), slip)
 
-        # A desk's computer shows the resident's page.
+        # On a desktop computer, the slip's address shows the resident's page even though staff are
+        # signed in.
         browser.clear_cookies()
         browser.resize((1366, 768))
         self.open("/counter/guests")
@@ -206,7 +209,8 @@ class BrowserTest(StationTest):
         self.assertEqual(self.list_rows(),
                          ["1月13日 周三 21:00 · 1 位 约好了", "1月14日 周四 21:00 · 1 位 约好了"])
 
-        # The first is cancelled elsewhere, so this browser's storage learns nothing of it.
+        # The first booking is cancelled as if on another device: this browser's storage is put back
+        # afterwards.
         stored = browser.value("localStorage['yizhan.tickets']")
         self.open(slips[0])
         browser.click("#cancel summary")
@@ -217,7 +221,8 @@ class BrowserTest(StationTest):
                          ["1月14日 周四 21:00 · 1 位 约好了", "1月13日 周三 21:00 · 1 位 已取消"])
         self.check("kept")
 
-        # Dead links show no state, and do not use up the guesses of her address.
+        # Stored ticket links that no longer work show no state, and do not count against the limit
+        # on wrong guesses from the visitor's IP address.
         browser.run("""{ const all = JSON.parse(localStorage["yizhan.tickets"]);
             const ticketPath = all[0].ticketPath.slice(0, -4) + "AAAA";
             for (let i = 0; i < 12; i++) all.push({...all[0], number: i, rank: 1e15, ticketPath});
@@ -255,7 +260,8 @@ class BrowserTest(StationTest):
         self.assertEqual((self.booked(), len(texts.messages)), (0, 1))
 
     def search_in_a_crisis(self):
-        """The next holder of the phone cannot bring her words back."""
+        """After a search for words of a crisis, the next person to hold the phone cannot bring
+        those words back."""
         browser = self.browser
         self.open("/S/demo/services")
         browser.click("[name=q]")

@@ -1,4 +1,4 @@
-/* A code by text confirms the number that it was sent to, and no other. */
+/* A confirmation code sent by text message confirms only the phone number that it was sent to. */
 #include "base/str.h"
 #include "core/i18n/msg/phone.h"
 #include "features/notifications/channel.h"
@@ -36,7 +36,7 @@ struct stage {
     struct phone phone;
 };
 
-/* The form that asks for the code, and the code from the text. */
+/* The form that asks for the confirmation code, and the code from the text message. */
 struct asked {
     struct phone_form form;
     const char *code;
@@ -79,7 +79,8 @@ static void send_form(struct stage *stage, struct phone_form form, const char *n
         arena_printf(&stage->phone.arena, "f.seats=1&f.consent=1&phone=%s&code=%s", number, code));
 }
 
-/* Returns the code that the hub has just sent to this number, or "" if it has sent none. */
+/* Sends the queued text message to this phone number with the given outcome. Returns the
+ * confirmation code in it, or "" if the hub has queued none. */
 static const char *answer_text_to(struct stage *stage, const char *number,
                                   enum messaging_outcome outcome)
 {
@@ -116,7 +117,7 @@ static int64_t count_bookings(const struct stage *stage)
     return world_int(stage->hub, "SELECT count(*) FROM booking");
 }
 
-/* Looks for the message, or for its part before a placeholder. */
+/* Returns whether the page shows the message, or the part of it before its first placeholder. */
 static bool says(struct stage *stage, enum msg words)
 {
     const char *text = text_get(LANG_ZH, words);
@@ -206,7 +207,7 @@ static void test_no_booking_passes_because_no_code_can_be_sent(struct stage *sta
     struct asked mine = ask_for_code(stage, MINE);
     send_form(stage, mine.form, "01065529988", mine.code);
     expect_refusal(stage, MSG_CONFIRM_NOT_MOBILE);
-    /* Codes may take half of the channel's day. */
+    /* Confirmation codes may use at most half of the channel's daily cap. */
     struct verdict verdict;
     CHECK_INT(channel_set_templates(
                   stage->hub, &(struct channel_setup){.id = "texts", .daily_cap = 6}, &verdict),
@@ -312,7 +313,7 @@ static void test_an_empty_account_is_admitted_and_recovers(struct stage *stage)
     CHECK(says(stage, MSG_CONFIRM_CANNOT_SEND) && !says(stage, MSG_CONFIRM_SENT));
     CHECK_STR(take_text_to(stage, ""), "");
 
-    /* The account has been topped up, and nobody has told the hub. */
+    /* The account at the provider has been topped up, and the hub was not told. */
     pass(stage, 5 * (instant)MINUTE_S);
     send_form(stage, form, OTHER, "");
     form = find_form(stage);
@@ -337,7 +338,7 @@ static void test_a_text_that_is_stuck_is_not_awaited(struct stage *stage)
 
 /* ---- a number's bookings ---- */
 
-/* Returns the code, which is still valid. */
+/* Books with this phone number, and returns the confirmation code, which is still valid. */
 static const char *book(struct stage *stage, const char *address, const char *number)
 {
     send_form(stage, open_form(stage, address), number, "");
@@ -347,7 +348,8 @@ static const char *book(struct stage *stage, const char *address, const char *nu
     return code;
 }
 
-/* The last answer without the number, the nonces and the mark of the text. */
+/* Returns the last response without the parts that differ between visitors: the phone number, the
+ * nonces and the text message's id. */
 static const char *strip_answer(struct stage *stage, const char *number)
 {
     static const char *const starts[] = {"name=\"nonce\" value=\"", "nonce=\"", "/code/"};
@@ -370,7 +372,7 @@ static const char *strip_answer(struct stage *stage, const char *number)
 
 static void test_the_lookup_tells_nothing_before_the_code(struct stage *stage)
 {
-    /* The first number has a booking, and a code that is still valid. */
+    /* The first phone number has a booking, and a confirmation code that is still valid. */
     const char *const numbers[] = {MINE, OTHER}, *const typed[] = {"", "", "000000", ""};
     book(stage, PAGE, MINE);
     pass(stage, 2 * (instant)MINUTE_S);
@@ -417,7 +419,8 @@ static void test_a_confirmed_number_leads_to_its_bookings(struct stage *stage)
     send_form(stage, form, MINE, code);
     CHECK(says(stage, MSG_MINE_NONE));
 
-    /* Without a channel a booking needs no code, but the lookup never opens. */
+    /* Without a text message channel, a booking needs no confirmation code, but visitors cannot
+     * look up their bookings. */
     struct verdict verdict;
     CHECK_INT(channel_remove(stage->hub, "texts", &verdict), OK);
     send_form(stage, form, OTHER, "");
@@ -436,7 +439,8 @@ static void test_a_confidential_booking_leaves_no_trace(struct stage *stage)
     CHECK_STR(strip_answer(stage, OTHER), page);
 }
 
-/* The tab that has booked proves it with the nonce of the booking's form. */
+/* Returns the form with a `sender` field added. The browser tab that made a booking proves so by
+ * sending the nonce of the booking's form. */
 static struct phone_form find_as_sender(struct stage *stage, const char *mark, const char *nonce)
 {
     struct phone_form form = phone_find_form(&stage->phone, mark);

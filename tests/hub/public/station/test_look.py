@@ -85,7 +85,8 @@ class LookTest(StageTest):
                 base64.b64decode(data))
 
     def check(self, name):
-        """Large type is 130 %, as a phone's setting makes it."""
+        """Checks the page's layout at several widths and font sizes. Large type is 130 %, as a
+        phone's setting makes it."""
         browser = self.browser
         self.keep_picture(name)
         for width, size in (320, "130%"), (320, "100%"), (1280, "100%"), (390, "100%"):
@@ -160,7 +161,8 @@ class LookTest(StageTest):
             self.check("weekly" + query[-2:])
 
     def test_the_facilities_get_a_tile_if_there_is_room(self):
-        """The tile for reports comes with the first kiosk, and is the sixth."""
+        """The tile for reporting a problem appears once the station has a kiosk. It is the sixth,
+        so the facilities lose their tile."""
         self.begin()
         self.assertRegex(self.read(""), r'class="tile sky" href="[^"]*facilities">')
         self.own.start_kiosk()

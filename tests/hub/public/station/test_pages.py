@@ -37,7 +37,8 @@ class PagesTest(StationTest):
     requests = 0
 
     def ask(self, path, fields=None, **headers):
-        """Each request comes from another phone behind the proxy."""
+        """Sends an HTTP request to the hub. Each comes from another IP address, as from another
+        phone behind the proxy."""
         self.requests += 1
         headers = {"X-Forwarded-For": "10.0.%d.%d" % divmod(self.requests, 250),
                    "Content-Type": "application/x-www-form-urlencoded", **headers}
@@ -65,7 +66,8 @@ class PagesTest(StationTest):
         self.assertEqual(answer.status, status)
 
     def check_a_crisis(self):
-        """Only an ordinary search gets an address, and no limit withholds the help."""
+        """Only an ordinary search is put into the page's address. A search for words of a crisis
+        gets the help page, whatever the rate limit."""
         path, phone = "/S/demo/services", {"X-Forwarded-For": "10.9.9.9"}
         form = self.ask(path).hidden()
         self.assertRegex(self.ask(path, {**form, "q": "防骗 &"}).location,
@@ -82,7 +84,7 @@ class PagesTest(StationTest):
         self.assertRegex(answer.location, r"/T/\w{10}\.\w+\?new=1")
 
     def send_twice(self, path, fields):
-        """Both answers must lead to the same new ticket."""
+        """Sends the same form twice. Both responses must lead to the same new ticket."""
         first, second = (self.ask(path, fields) for _ in range(2))
         self.assert_ticket(first)
         self.assertEqual(first.ticket_path().split(".")[0], second.ticket_path().split(".")[0])
@@ -294,11 +296,14 @@ class PagesTest(StationTest):
         self.assert_ticket(ticket)
         self.assertEqual(self.ask(urllib.parse.urljoin(TOMORROW, ticket.location)).cache,
                          "no-store")
-        for _ in range(12):  # A number may make only ten entries.
+        # One phone number may make only ten bookings, and resending the same form must not count
+        # against that.
+        for _ in range(12):
             self.assert_ticket(self.ask(TOMORROW, self.fill(page, PHONE)))
         self.assertEqual(self.booked(), 1)
 
-        # The form that was refused gets the place once it is free, and the first is then refused.
+        # The second visitor's form is refused at first, and gets the place when it is resent after
+        # a cancellation. The first visitor's form is then refused.
         self.assert_says(self.ask(TOMORROW, self.fill(other)), "没有约上")
         self.end_ticket(ticket, "cancel")
         second = self.send_twice(TOMORROW, self.fill(other))
@@ -362,7 +367,9 @@ class PagesTest(StationTest):
         self.assert_says(lapsed, "<h1>认领已结束")
         self.assertNotRegex(lapsed.text, 'value="reopen"|办完时间')
         self.assertIn("认领过期，自动结束", self.sign_in("zhao").get(matter).body.decode())
-        for fields in (first, second):  # One of these forms has lapsed, and one was refused.
+        # One of these forms made a claim that has lapsed, and the other was refused. Both must work
+        # when sent again.
+        for fields in (first, second):
             self.end_ticket(self.send_twice(wish, fields), "withdraw")
         self.assertEqual(len(self.hub.report("request", state="withdrawn")), 2)
 
@@ -403,7 +410,8 @@ class PagesTest(StationTest):
         self.assertEqual(mistaken.hidden()["code.at"], right["code.at"])
         self.assertEqual(self.booked(), 2)
         self.assert_ticket(self.ask(TOMORROW, right))
-        self.assert_ticket(self.ask(TOMORROW, {**right, "code": "", "code.at": ""}))  # after Back
+        # The visitor has pressed Back, and sends the form again.
+        self.assert_ticket(self.ask(TOMORROW, {**right, "code": "", "code.at": ""}))
 
         guessed = get_code("13600000000")
         for _ in range(6):
@@ -412,7 +420,8 @@ class PagesTest(StationTest):
 
         old = get_code("13500000000")
         self.stage.clocks.pass_s(11 * 60)
-        # The code is too old, and three codes are half of the channel's daily cap.
+        # The confirmation code has expired, and no new one is sent, because the three so far are
+        # half of the channel's daily cap.
         self.assert_says(self.ask(TOMORROW, old), "现在发不了验证码")
         self.assertEqual((self.booked(), len(texts.messages), self.server.faults), (3, 3, []))
         wait_until(lambda: not self.hub.rows("SELECT 1 FROM notification WHERE data <> ''"),
@@ -425,7 +434,8 @@ class PagesTest(StationTest):
         staff, texts = self.sign_in(), self.add_texts()
         path = self.make_poster(staff) + "/road"
         self.assert_ticket(self.book(path, **HOLE))
-        # The same hole is offered for joining, and the visitor reports it separately.
+        # The page offers to join the existing report of the same pothole, and the visitor reports
+        # it separately.
         page = self.book(path, phone=PHONE, join="own", **HOLE)
         self.assert_says(page, "还差一步")
         text, = texts.wait_for(1, lambda text: text.phone == PHONE, PATIENCE_S)

@@ -20,7 +20,8 @@ class RushTest(StationTest):
         statuses = collections.Counter(tuple(page.status for page in three) for three in answers)
         self.assertEqual(statuses, {(200, 303, 200): PHONES})
         self.assertEqual(self.booked(), PHONES)
-        # Kiosks rely on the pace. The margin is for the phones that sent their forms late.
+        # The hub must limit the rate at which it processes the forms, because kiosks rely on it to
+        # stay responsive. The margin allows for phones that sent their forms late.
         self.assertGreater(max(seconds), PHONES / FORMS_A_SECOND / 2)
         self.assertLess(min(seconds), max(seconds) / 2, "the first answer waited for later forms")
         staff = self.sign_in()
@@ -28,7 +29,7 @@ class RushTest(StationTest):
         self.check_the_calls(staff)
 
     def check_the_long_list(self, staff):
-        """The list is small, and a row's link opens that row's form."""
+        """The page of participants stays small, and a row's link opens that row's form."""
         page = staff.get("/counter/participants/" + SESSION)
         self.assertLess(len(page.body), PHONES * 900)
         for fold, action, typed, state, seats in (
@@ -42,7 +43,8 @@ class RushTest(StationTest):
             self.assertEqual((row["state"], row["seats"]), (state, seats))
 
     def check_the_calls(self, staff):
-        """After a cancellation, the next person takes the place of one who was not reached."""
+        """Cancels the session and checks the list of people to phone, which shows 50. When one is
+        marked as not reached, the next person moves into the list."""
         def list_calls():
             page = staff.get("/counter/sessions/tell/" + SESSION)
             return [form for form in page.forms if form.shown.get("note") == "unreached"]

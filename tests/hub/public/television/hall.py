@@ -1,4 +1,4 @@
-"""The content and the detector that the television's tests share."""
+"""The content and the sensor that the television's tests share."""
 
 import json
 import pathlib
@@ -32,7 +32,8 @@ def write_content(folder, **content):
 
 
 class Detector:
-    """It is mounted in the station."""
+    """A simulated sensor that is mounted in the station itself, and pushes its reports to the
+    hub."""
 
     def __init__(self, hub, station):
         self.hub = hub

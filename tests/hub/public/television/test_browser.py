@@ -20,7 +20,7 @@ from stage import StageTest, wait_until
 
 TIMERS = pathlib.Path(__file__).with_name("timers.js").read_text("utf-8")
 HUB = "10.77.0.254"
-# These are the times of television.js and television_port.h.
+# These times repeat the constants in television.js and television_port.h.
 RETRY_MS, ANSWER_MS, STALE_MS, SLIDE_S, TICK_S = 2000, 15000, 3600000, 12, 10
 STEP_S = 3600
 WEEKS = {"from": "2027-01-12", "until": "2027-01-31"}
@@ -89,7 +89,8 @@ class BrowserTest(StageTest):
         self.set.wait_for("#events .shown")
 
     def look(self, name):
-        """No words are cut off."""
+        """Checks that no text on the television's page is cut off, and saves a screenshot if
+        YIZHAN_SHOTS is set."""
         self.set.wait("[...document.images].every(one => one.naturalWidth > 0)")
         if folder := os.environ.get("YIZHAN_SHOTS"):
             os.makedirs(folder, exist_ok=True)
@@ -106,7 +107,8 @@ class BrowserTest(StageTest):
         kiosk.stop()
 
     def call(self, number):
-        """Returns the delay until the page has shown it, and whether the hub's clock has ticked."""
+        """Calls the next queue number as staff do. Returns the delay until the television showed
+        `number`, and whether the hub's periodic timer ticked meanwhile."""
         form = next(form for form in self.manager.get("/counter/guests").forms
                     if form.fields.get("to") == ["next"])
         values = {name: value[0] for name, value in form.fields.items()}
@@ -127,7 +129,8 @@ class BrowserTest(StageTest):
     def test_a_call_a_lost_hub_a_fire_and_a_revoked_address(self):
         self.look("morning")
         self.take_numbers(6)
-        # No timer of the page runs meanwhile, and the hub has only the one that ticks.
+        # At least one called queue number must appear without help from any timer: the page's
+        # timers are stopped, and the hub's only timer is its periodic tick.
         calls = [self.call("A%d" % number) for number in (1, 2, 3)]
         print("a call was shown after", ", ".join("%.0f ms" % (1000 * one) for one, _ in calls))
         self.assertIn(False, [has_ticked for _, has_ticked in calls])
@@ -182,7 +185,8 @@ class BrowserTest(StageTest):
         self.assertTrue(self.set.value("window.isSamePage"))
 
     def pass_days(self, days):
-        """Each step brings news from the hub, and as many changes of slides as it has room for."""
+        """Lets the days pass in steps of STEP_S. After each step, the page gets an update from the
+        hub and changes its slide as often as it would in that time."""
         for _ in range(days * 86400 // STEP_S):
             self.stage.clocks.pass_s(STEP_S)
             now = self.stage.clocks.now()
@@ -199,7 +203,8 @@ class BrowserTest(StageTest):
         self.pass_days(7)
         after = self.set.measure()
         self.assertTrue(self.set.value("window.isSamePage"))
-        # The two days have different events, so the nodes are compared with a page that is new.
+        # The two days have different events, so the counts of DOM nodes, timers and listeners are
+        # compared with a freshly loaded page.
         self.open()
         self.set.wait("document.images[0].onerror")
         new = self.set.measure()

@@ -1,4 +1,4 @@
-/* The limits on wrong addresses of a television. */
+/* Tests the rate limits on guessing a television's secret address. */
 #include <stdlib.h>
 
 #include "hub/serve/television_gate.h"
@@ -8,7 +8,8 @@ static const struct television_address addresses[] = {{.station = "east", .code 
                                                       {.station = "west", .code = "222222222222"}};
 static const char wrong[] = "333333333333";
 
-/* Returns the station, "unknown" or "wait". */
+/* Tries the secret code in a television's URL. Returns the name of its station, "unknown", or
+ * "wait" if the rate limit refuses the try. */
 static const char *try_code(struct television_gate *gate, uint64_t client, const char *code,
                             int64_t now_ms)
 {
@@ -29,14 +30,16 @@ static void test_one_client(struct television_gate *gate)
         CHECK_STR(try_code(gate, 1, wrong, 0), "unknown");
     }
     CHECK_STR(try_code(gate, 1, wrong, 0), "wait");
-    /* Knowing one station's address buys no tries at another's. */
+    /* A client that knows one station's television code gets no extra guesses at another
+     * station's. */
     CHECK_STR(try_code(gate, 1, addresses[1].code, 0), "wait");
     CHECK_STR(try_code(gate, 1, addresses[0].code, 0), "east");
     CHECK_STR(try_code(gate, 2, addresses[1].code, 0), "west");
     CHECK_STR(try_code(gate, 1, addresses[1].code, 10000), "west");
 }
 
-/* Ten new clients a second try for an hour. */
+/* Ten new clients a second guess a television's code for an hour. That must not lock out the real
+ * television. */
 static void test_many_clients(struct television_gate *gate)
 {
     int answered = 0;

@@ -1,4 +1,5 @@
-"""The television's port and page at a centre from the wizard, without --phones on."""
+"""Tests the television's port and page at a centre made by the setup wizard, on a hub without
+--phones on."""
 
 import concurrent.futures
 import json
@@ -42,7 +43,8 @@ class PageTest(StageTest):
         return json.loads(self.set.get(self.path + "/news").body)
 
     def wait_for_news(self, version):
-        """Asks as the page's script does, and returns the first answer that is not "no news"."""
+        """Polls as the page's script does, and returns the first response that is not 204 (no
+        news)."""
         def ask():
             page = self.set.get(self.path + "/news?after=" + version)
             return page if page.status != 204 else None

@@ -1,4 +1,4 @@
-/* Takes the place of a page's timers. None of them runs unless the test says so. */
+/* Replaces a page's timers with fake ones, which run only when the test says so. */
 window.timers = (() => {
   const waiting = new Map(), repeating = [];
   let last = 0;
@@ -10,7 +10,7 @@ window.timers = (() => {
   window.setInterval = act => repeating.push(act);
   return {
     count: () => waiting.size + repeating.length,
-    /* Runs the waiting timers that were set for at most this time. */
+    /* Runs the pending one-shot timers whose delay is at most `mostMs`. */
     fire(mostMs) {
       for (const [id, {act, ms}] of [...waiting]) {
         if (ms <= mostMs && waiting.delete(id)) act();

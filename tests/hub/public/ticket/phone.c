@@ -64,7 +64,8 @@ static struct route_value *split_values(struct arena *arena, const char *text)
     return values;
 }
 
-/* Every link leads to the hub's root first. */
+/* Turns a relative link into an absolute path. The pages' links all climb to the hub's root first,
+ * so the leading dots are dropped. */
 static const char *resolve(struct phone *phone, const char *link)
 {
     link += strspn(link, "./");
@@ -144,7 +145,7 @@ bool phone_shows(const struct phone *phone, const char *text)
 
 /* ---- forms ---- */
 
-/* The value of the first attribute that begins so, or NULL. */
+/* Returns the value of the first attribute that begins with `start`, or NULL. */
 static char *find_attribute(struct phone *phone, const char *markup, const char *start)
 {
     const char *at = strstr(markup, start);

@@ -9,28 +9,32 @@ struct phone {
     struct env env;
     struct route_host host;
     void *limits;
-    struct arena arena; /* keeps every answer until phone_close */
+    struct arena arena; /* keeps every response until phone_close */
 
     /* A test may change these between requests. */
     uint64_t client;
     struct public_origin origin;
-    enum route_outcome outcome; /* of changes; ROUTE_RECORDED at first */
-    instant now;                /* 0: the env's time */
+    /* The outcome that the simulated writer reports for each change that a page submits. It starts
+     * as ROUTE_RECORDED. */
+    enum route_outcome outcome;
+    instant now; /* The time of a request, or 0 to use the env's clock. */
 
-    /* The last answer. */
+    /* The hub's last HTTP response. */
     int status, retry_after_s;
     const char *body, *policy;
     size_t body_len;
-    const char *address;  /* that was asked for */
-    const char *location; /* as an address from the hub's root, or "" */
+    const char *address;  /* The address that was requested. */
+    const char *location; /* The target of a redirect, as an address from the hub's root, or "". */
 };
 
-/* env NULL: the real one. Pages that sign or decrypt nothing need no keys. */
+/* If `env` is NULL, the real environment is used. Pages that sign or decrypt nothing need no
+ * keys. */
 void phone_open(struct phone *phone, struct store *store, const struct env *env,
                 const struct hub_keys *keys);
 void phone_close(struct phone *phone);
 
-/* The address is a path with its query, neither of them encoded. body NULL: a GET. */
+/* Requests an address, which is a path with its query, neither of them encoded. If `body` is NULL,
+ * the request is a GET. */
 void phone_ask(struct phone *phone, const char *address, const char *type, const char *body,
                size_t len);
 void phone_get(struct phone *phone, const char *address);
@@ -40,14 +44,14 @@ void phone_post(struct phone *phone, const char *address, const char *fields);
 struct phone_form {
     const char *address, *fields;
 };
-/* The first form whose markup contains `mark`. It must be there. */
+/* Returns the last page's first form whose markup contains `mark`. Such a form must exist. */
 struct phone_form phone_find_form(struct phone *phone, const char *mark);
-/* Sends it with further fields. */
+/* Submits the form with these further fields. */
 void phone_send(struct phone *phone, struct phone_form form, const char *fields);
-/* The same as a multipart form with these files; `fields` is not encoded. */
+/* Submits the form as multipart, with these files. `fields` is not URL-encoded. */
 void phone_upload(struct phone *phone, struct phone_form form, const char *fields,
                   const struct upload *files, size_t n);
-/* Gets the page to which the last answer redirects. */
+/* Requests the page to which the last response redirects. */
 void phone_follow(struct phone *phone);
 bool phone_shows(const struct phone *phone, const char *text);
 

@@ -1,5 +1,6 @@
-/* As at the kiosk, an arrival keeps the promise that somebody comes, until a reopening. A
- * recorded call keeps the promise of a contact. */
+/* Tests requests whose time limit promises that staff will come or will make contact. Recording an
+ * arrival fulfils the first kind, as at the kiosk, until the request is reopened. Recording a phone
+ * call fulfils the second. */
 #include "core/crypto/ticket.h"
 #include "core/i18n/msg/tickets.h"
 #include "hub/public/ticket/phone.h"
@@ -27,7 +28,7 @@ static instant read_due(struct store *store, const char *ticket)
     return db_int(store_db(store), 0, "SELECT due_at FROM request WHERE ticket = ?1", "s", ticket);
 }
 
-/* The on-time rate measures by this time. */
+/* Returns the due time against which the on-time rate measures the request. */
 static instant read_promise(struct world *world, const char *ticket)
 {
     return db_int(store_db(world->hub.store), 0,
@@ -36,7 +37,8 @@ static instant read_promise(struct world *world, const char *ticket)
                   "s", ticket);
 }
 
-/* A call after a delay keeps the delay for the resident, and hides it from no figure. */
+/* If staff phone the resident after announcing a delay, the resident still sees the delay, and the
+ * statistics still count it. */
 static void check_contact_after_delay(struct world *world, struct arena *arena, instant due_at)
 {
     char delayed[TICKET_SIZE];
@@ -86,7 +88,8 @@ static void test_a_contact(void)
     CHECK(!phone_shows(&phone, text_get(LANG_ZH, MSG_TICKET_OVERDUE)) &&
           !phone_shows(&phone, "We ring"));
 
-    /* A second call wins no time, and no call does where more was promised. */
+    /* A second phone call to the resident does not extend the time limit. Neither does a first
+     * call, if the form promises more than a contact. */
     CHECK_INT(move(&world, said.number, OP_FOLLOW_UP).reason, REASON_NOT_ALLOWED_NOW);
     CHECK_INT(move(&world, leak, OP_TAKE).code, VERDICT_ACCEPTED);
     CHECK_INT(move(&world, leak, OP_FOLLOW_UP).reason, REASON_NOT_ALLOWED_NOW);
@@ -100,7 +103,8 @@ static void test_a_contact(void)
     CHECK(read_due(world.hub.store, late) >= due_at);
     CHECK_INT(read_promise(&world, late), missed_at);
 
-    /* A reopening promises another contact, which the figures ignore. */
+    /* A reopened request gets a new time limit for contacting the resident, which the on-time rate
+     * ignores. */
     CHECK_INT(move(&world, said.number, OP_DONE).code, VERDICT_ACCEPTED);
     world.clock.wall += 4 * DAY_S;
     CHECK_INT(move(&world, said.number, OP_REDO).code, VERDICT_ACCEPTED);

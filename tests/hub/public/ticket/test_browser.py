@@ -18,7 +18,7 @@ from forms import PHONE, SURNAME, FormTest
 
 PAGE_BYTES_MAX = 55_000
 WORDS = "换了整根软管，放水试了十分钟，不漏了。<img src=x>"
-# The Chinese words of the page's paragraphs that lie on two lines.
+# This script returns the Chinese words in the page's paragraphs that are split across two lines.
 TORN_WORDS = """(() => {
     dispatchEvent(new Event("resize"));
     const torn = [], segmenter = new Intl.Segmenter("zh", {granularity: "word"});
@@ -150,7 +150,8 @@ class TicketTest(FormTest):
         self.browser.wait("!window.isLeft && document.readyState === 'complete'")
 
     def write_remark(self):
-        """A pasted remark is neither cut nor lost by a reload, unless it tells of a crisis."""
+        """Checks that a pasted remark is neither cut short nor lost by a reload, unless its words
+        suggest a personal crisis."""
         browser, box = self.browser, "document.querySelector('#add_words textarea')"
         browser.click("#add_words summary")
         browser.click("#add_words textarea")

@@ -1,4 +1,5 @@
-/* The limits, posted forms and other sites, without a hub. */
+/* Tests the public pages' rate limits, their parsing of posted forms, and their check for posts
+ * from other sites, without a hub. */
 #include <stdio.h>
 #include <string.h>
 
@@ -28,7 +29,7 @@ static void test_limits(void)
     CHECK_INT(take(limits, LIMIT_PHONE, "13800000002"), 0);
     CHECK_INT(take(limits, LIMIT_POSTER, "13800000001"), 0);
 
-    /* A use that one limit refuses takes nothing from the others. */
+    /* When one limit refuses a request, the request is not counted against the other limits. */
     const struct public_use both[] = {{LIMIT_POSTER, "p"}, {LIMIT_PHONE, "13800000001"}};
     for (int i = 0; i < 100; i++) {
         CHECK_INT(public_limits_take(limits, both, 2), 1800);

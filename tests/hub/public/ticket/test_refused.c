@@ -1,4 +1,5 @@
-/* A kiosk prints a slip for a claim that it cannot send yet, and a neighbour is quicker. */
+/* Tests a visitor who claims a wish at an offline kiosk and gets a slip, while a neighbour's claim
+ * reaches the hub first. */
 #include "core/crypto/ticket.h"
 #include "core/domain/number.h"
 #include "core/i18n/msg/common.h"
@@ -10,7 +11,8 @@
 #include "service/public/switch.h"
 #include "support/check.h"
 
-/* She stays on the list of people to tell until she has read the refusal. */
+/* The visitor stays on the staff's list of people to notify until she has opened the page that
+ * shows the refusal. */
 static void check_her_look(struct street *s, struct phone *phone, const char *number)
 {
     const struct ticket_terms noted = {.state = TERMS_NOTED}, refused = {.state = TERMS_NO_PLACE};
@@ -53,7 +55,8 @@ int main(void)
     CHECK(phone_shows(&phone, text_get(LANG_ZH, MSG_REASON_POSTING_CLAIMED)));
     CHECK(!phone_shows(&phone, text_get(LANG_ZH, MSG_PAGE_ON_ITS_WAY)));
     check_her_look(s, &phone, said.number);
-    phone_get(&phone, TEXT("/T/%s", said.number)); /* A guessed number tells nothing. */
+    /* The ticket number without its slip's signature reveals nothing. */
+    phone_get(&phone, TEXT("/T/%s", said.number));
     CHECK_INT(phone.status, 404);
     phone_close(&phone);
     street_stop(s);

@@ -1,5 +1,5 @@
-/* A resident removes her photo, a manager strikes one, and a public text with a number is stopped
- * before it becomes an op. */
+/* Tests that a resident can remove her photo, that a manager can strike one, and that a public text
+ * containing a phone number is stopped before it becomes an op. */
 #include <string.h>
 
 #include "base/scope.h"
@@ -20,7 +20,7 @@ struct stage {
     struct phone phone;
     struct browser head;
     const char *page;
-    struct request_photo *photos; /* the two that she sent */
+    struct request_photo *photos; /* The two photos that the resident sent. */
 };
 
 #define P(...) arena_printf(&stage->phone.arena, __VA_ARGS__)
@@ -61,7 +61,8 @@ static void begin(struct stage *stage)
     sign_in(&stage->head, badge, pin);
 }
 
-/* Whether the resident gets the file. Staff must get the same answer. */
+/* Returns whether the resident's phone can download the photo, and checks that staff get the same
+ * HTTP status. */
 static bool is_there(struct stage *stage, int photo)
 {
     phone_get(&stage->phone, P("%s?photo=%s", stage->page, stage->photos[photo].id));
@@ -70,7 +71,8 @@ static bool is_there(struct stage *stage, int photo)
     return stage->phone.status == 200;
 }
 
-/* The op `erase` is what clears the journal. */
+/* Checks that exactly one `erase` op was accepted. That op is what removes the data from the
+ * journal. */
 static void check_erased_once(struct stage *stage)
 {
     world_hub_time(&stage->home.world);
@@ -87,7 +89,8 @@ static void test_the_resident_removes_a_photo(struct stage *stage)
     CHECK(!phone_shows(phone, text_get(LANG_ZH, MSG_PHOTO_REMOVE_DONE)));
     struct phone_form form = phone_find_form(phone, stage->photos[0].id);
 
-    /* Neither the number alone nor the slip of another request is enough. */
+    /* Neither the ticket number alone nor the slip of another request is enough to remove the
+     * photo. */
     CHECK_INT(world_file(&stage->home.world.kiosks[0], other).code, VERDICT_ACCEPTED);
     world_settle(&stage->home.world);
     phone_send(phone, (struct phone_form){P("/T/%s", stage->home.ticket), form.fields}, "");

@@ -30,7 +30,8 @@ struct stage {
     struct counter_world home;
     struct store *hub;
     struct phone phone;
-    const char *ticket, *page; /* of the request that the kiosk has filed */
+    /* The ticket number and the page's address of the request that the kiosk has filed. */
+    const char *ticket, *page;
     struct buf jpeg;
 };
 
@@ -79,7 +80,8 @@ static void settle(struct stage *stage, const char *ticket, const char *note)
     work_on(stage, ticket, OP_DONE, note);
 }
 
-/* The move is a hidden field, or the button that is pressed. */
+/* Opens the page and returns its form for `move`, which the form names in a hidden field or in a
+ * button. */
 static struct phone_form open_form(struct stage *stage, const char *page, const char *move)
 {
     struct phone *phone = &stage->phone;
@@ -203,7 +205,8 @@ static void test_done_is_said_only_after_the_journal(struct stage *stage)
     CHECK_INT(phone->status, 503);
     CHECK_INT(count_ops(stage), 0);
     phone->outcome = ROUTE_UNRECORDED;
-    for (int i = 0; i < 2; i++) { /* The second time, the database has the op already. */
+    /* The second time, the resent form's op is already in the database. */
+    for (int i = 0; i < 2; i++) {
         phone_send(phone, phone_find_form(phone, "nonce"), "");
         CHECK_INT(phone->status, 503);
         CHECK(phone_shows(phone, text_get(LANG_ZH, MSG_PHONES_UNRECORDED)));
@@ -247,7 +250,8 @@ static void test_only_the_code_gives_rights(struct stage *stage)
 
     CHECK_INT(world_file(&stage->home.world.kiosks[0], other).code, VERDICT_ACCEPTED);
     const char *others_page = sign(stage, other, TICKET_REQUEST);
-    phone_post(phone, others_page, NONCE "move=withdraw"); /* The hub does not have it yet. */
+    /* The hub has not received this ticket yet. */
+    phone_post(phone, others_page, NONCE "move=withdraw");
     CHECK_INT(phone->status, 409);
     phone_post(phone, arena_printf(&phone->arena, "%s%s", number, strchr(others_page, '.')),
                NONCE "move=withdraw");
@@ -269,7 +273,8 @@ static void test_only_the_code_gives_rights(struct stage *stage)
     CHECK_INT(public_switch_set(stage->hub, false), OK);
     phone_post(phone, stage->page, NONCE "move=withdraw");
     CHECK(phone->status == 403 && phone_shows(phone, text_get(LANG_ZH, MSG_PHONES_CONTACT)));
-    phone_post(phone, number, NONCE "move=withdraw"); /* It must not tell that the number exists. */
+    /* The response must not reveal that the ticket number exists. */
+    phone_post(phone, number, NONCE "move=withdraw");
     CHECK(phone->status == 403 && !phone_shows(phone, text_get(LANG_ZH, MSG_PHONES_CONTACT)));
     phone_get(phone, stage->page);
     CHECK(phone_shows(phone, "our reply") && !phone_shows(phone, "<form") &&
@@ -340,7 +345,8 @@ static void test_a_retired_form_keeps_its_name_and_replies(struct stage *stage)
     retired_keep(stage->hub, &(struct content_row){"request", "ladder", form});
     phone_get(phone, page);
     CHECK(phone_shows(phone, "Ladder") && phone_shows(phone, "at the gate"));
-    /* No op made this row, so the rebuild at the end would miss it. */
+    /* No op made this row, so it is deleted before the final check that rebuilding the tables from
+     * the op log gives the same rows. */
     db_run(store_db(stage->hub), "DELETE FROM retired_content", "");
 }
 
@@ -363,7 +369,8 @@ static void test_the_visitors_photos(struct stage *stage)
     struct phone *phone = &stage->phone;
     struct request_photo *photos = nullptr;
     char other[TICKET_SIZE];
-    buf_puts(&stage->jpeg, SCRIPT); /* It must not survive behind the picture. */
+    /* A script is appended to the JPEG. The hub must not keep it. */
+    buf_puts(&stage->jpeg, SCRIPT);
     const struct upload good = {stage->jpeg.data, stage->jpeg.len};
     struct phone_form form = open_form(stage, stage->page, "visitor_photo");
     const struct upload wrong[][4] = {
@@ -432,7 +439,7 @@ static void test_staff_choose_the_closing_photo(struct stage *stage)
     work_on(stage, stage->ticket, OP_TAKE, "");
     settle_with_photo(stage, &head, "");
     CHECK_INT(list_photos(stage, &photos), 1);
-    for (int i = 0; i < 4; i++) { /* hidden, shown, hidden, shown */
+    for (int i = 0; i < 4; i++) { /* The photo is hidden, shown, hidden and shown again. */
         phone_get(&stage->phone, stage->page);
         CHECK_INT(phone_shows(&stage->phone, photos[0].id), i % 2);
         CHECK_INT(get_photo(stage, stage->page, &photos[0]), i % 2 ? 200 : 404);
@@ -492,7 +499,8 @@ static void test_an_offered_place(struct stage *stage)
         world_settle(&stage->home.world);
         pages[i] = sign(stage, tickets[i], TICKET_BOOKING);
     }
-    phone_post(phone, pages[1], NONCE "move=accept"); /* Nothing is offered yet. */
+    /* No place has been offered to this waiting visitor yet. */
+    phone_post(phone, pages[1], NONCE "move=accept");
     CHECK(phone->status == 409 && !phone_shows(phone, "value=\"accept\""));
     phone_send(phone, open_form(stage, pages[0], "cancel"), "");
 
@@ -509,7 +517,7 @@ static void test_an_offered_place(struct stage *stage)
               !phone_shows(phone, "value=\"accept\""));
     }
 
-    /* The second visitor answers too late, when the place has gone to the third. */
+    /* The second visitor accepts the offered place too late, when it has gone to the third. */
     struct phone_form late = open_form(stage, pages[2], "accept");
     pass(&stage->home, INT64_C(5000) * HOUR_S);
     world_hub_time(&stage->home.world);
@@ -517,7 +525,7 @@ static void test_an_offered_place(struct stage *stage)
     phone_send(phone, late, "");
     CHECK(phone->status == 409 && phone_shows(phone, "没回话，已让出"));
     CHECK(phone_shows(phone, text_get(LANG_ZH, MSG_PHONES_OFFER_GONE)));
-    /* The third declines, so the late answer gets the place after all. */
+    /* The third visitor declines, so the second one's late acceptance gets the place after all. */
     phone_send(phone, open_form(stage, pages[3], "cancel"), "");
     phone_post(phone, pages[2], NONCE "move=accept");
     phone_follow(phone);
@@ -607,7 +615,8 @@ static bool tells(const struct ticket_description *told, const char *words)
     return is_told;
 }
 
-/* The view has everything, so only the description can hold anything back. */
+/* The ticket's view is filled with every detail, so anything that a reader is not told was withheld
+ * by ticket_describe. */
 static void test_what_each_reader_is_told(struct stage *stage)
 {
     struct ticket_event reply = {TEST_NOW, "reply", "REPLY", "", false};

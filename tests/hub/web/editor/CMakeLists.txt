@@ -37,7 +37,8 @@ yizhan_test(test_editor_defaults SOURCES test_defaults.c bench.c filled.c meanin
   LINKS web_browser store_fixture hub)
 yizhan_long_tests(test_editor_defaults)
 
-# In CI, counter_planned_timetable changes a timetable without a browser.
+# In CI, counter_planned_timetable changes a timetable without a browser, so this test is marked as
+# an extra one.
 yizhan_extra_tests(counter_timetable)
 
 yizhan_sample(counter_editor a_point_is_marked_on_the_plan)

@@ -1,4 +1,5 @@
-/* A hub with the example content, and the steps that a browser takes on the editor's pages. */
+/* A test hub with the example content, and helpers that act as a browser on the content editor's
+ * pages. */
 #ifndef HUB_WEB_EDITOR_BENCH_H
 #define HUB_WEB_EDITOR_BENCH_H
 
@@ -12,14 +13,16 @@ enum { OK_PAGE = 200, REDIRECT = 303, FORBIDDEN = 403, NOT_FOUND = 404 };
 extern struct counter_world home;
 extern struct arena arena;
 
-/* The example has no recording, so this adds one. */
+/* Starts a hub with the example content, and adds an audio recording because the example has
+ * none. */
 void start_with_example(void);
 void arrive(struct browser *browser);
 void go(struct browser *browser, const char *path);
 void begin(struct browser *browser, const char *station, const char *id, enum member_role role,
            char *badge);
 const char *field(const struct browser *browser, const char *name);
-/* Types into the form that is shown, and sends it `times` times. */
+/* Fills the shown form with `typed`, which is "NAME=VALUE|NAME=VALUE", and submits it `times`
+ * times. */
 void send_times(struct browser *browser, const char *typed, int times);
 void send_form(struct browser *browser, const char *typed);
 bool is_at(const struct browser *browser, const char *end);

@@ -31,7 +31,7 @@ static const char *attribute(const char *tag, const char *name, struct arena *ar
     return unescape(at, strcspn(at, "\""), arena);
 }
 
-/* A browser does not send a disabled box. */
+/* Returns whether a browser would send this checkbox: it is checked and not disabled. */
 static bool is_ticked(const char *tag)
 {
     return strstr(tag, " checked") != nullptr && strstr(tag, " disabled") == nullptr;

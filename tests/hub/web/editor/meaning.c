@@ -21,12 +21,13 @@
 #include "features/teams/content.h"
 #include "features/wall/content.h"
 
-/* A member is a bool, an int32_t or an enum. Any other type does not compile. */
+/* Reads content keys from the catalogue's structs. A struct member must be a bool, an int32_t or an
+ * enum; any other type does not compile. */
 #define MEMBER(name, type, member)                                                                 \
     {name, offsetof(struct type, member),                                                          \
      _Generic(((struct type *)nullptr)->member, bool: true, int32_t: false, uint32_t: false)}
 
-/* Rooms use the rows of series. */
+/* Maps each key to its struct member. Rooms use the rows named "series". */
 static const struct {
     const char *name;
     size_t offset;
@@ -145,7 +146,8 @@ static const struct {
     MEMBER("wording.untimed", request_wording, is_untimed),
 };
 
-/* Returns the n-th number of the path, or 0 if it has none. */
+/* Returns the n-th list index, counted from 0, in a key path such as "urgencies.1.within", or 0 if
+ * it has none. */
 static size_t read_index(const char *path, int n)
 {
     char *rest = nullptr;
@@ -167,7 +169,7 @@ static const void *find_object(const struct catalogue *catalogue, enum content_k
     return of_core[kind] != nullptr ? of_core[kind] : catalogue->lists[kind].items;
 }
 
-/* Returns the struct that the object has for this path, or NULL. */
+/* Returns the struct inside `object` that holds the key, or NULL. */
 static const void *find_part(const void *object, struct meaning_key key)
 {
 #define PART(of, word, type, member)                                                               \
@@ -218,7 +220,7 @@ static const void *find_part(const void *object, struct meaning_key key)
     return key.path[0] == '\0' || str_equal(key.shape, "week") ? object : nullptr;
 }
 
-/* These keys have no member that holds just their value. */
+/* Computes the value of a key that has no struct member of its own. */
 static bool read_derived(const void *part, const char *name, int32_t *out)
 {
     if (str_equal(name, "series.overnight")) {

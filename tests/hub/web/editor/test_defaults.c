@@ -1,5 +1,6 @@
-/* A form means what it shows. Each optional box, choice and number of the schema is taken out of
- * the example's objects. What its field then shows is compared with what the catalogue reads. */
+/* Tests that the editor shows the true default of each optional checkbox, choice and number in the
+ * schema. The key is removed from the example's objects, and what its field then shows is compared
+ * with what the catalogue loads. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -17,7 +18,8 @@
 struct survey {
     struct sheet sheet;
     struct arena scratch;
-    json_t *tried, *compared; /* sets of cases, and of SHAPE.KEY */
+    /* Two sets: the cases already tried, and the SHAPE.KEY names already compared. */
+    json_t *tried, *compared;
 };
 
 /* One key of an object. */
@@ -28,7 +30,8 @@ struct spot {
     const struct rule *rule;
 };
 
-/* Loads the object, which now lacks the key, and returns the value in force. -1: there is none. */
+/* Loads the object, which now lacks the key, and returns the value in force, or -1 if there is
+ * none. */
 static int32_t find_meaning(struct survey *survey, struct spot spot)
 {
     struct meaning_key key = {survey->sheet.kind, spot.level.path, spot.level.shape->word,
@@ -51,12 +54,14 @@ static int32_t find_meaning(struct survey *survey, struct spot spot)
 
 static bool is_box_right(struct survey *survey, struct spot spot, const char *shown)
 {
-    /* Only SQL reads `reply` (PROMISED_EVENT), and test_counter_callers tries its absence. */
+    /* The key `reply` is skipped, because only SQL reads it (PROMISED_EVENT). test_counter_callers
+     * tests a form without it. */
     return str_equal(spot.rule->key, "reply") ||
            find_meaning(survey, spot) == (strstr(shown, " checked") != nullptr);
 }
 
-/* The chosen option names the word that is in force, unless it asks for a choice. */
+/* Returns whether the selected option of a choice is the default that the catalogue applies, or is
+ * the prompt to choose one. */
 static bool is_choice_right(struct survey *survey, struct spot spot, const char *shown)
 {
     struct content_key key = content_key_of(spot.level.shape, spot.rule->key);
@@ -71,7 +76,8 @@ static bool is_choice_right(struct survey *survey, struct spot spot, const char 
     return strstr(option, label) != nullptr;
 }
 
-/* The hint states the number that is in force, unless that is zero or follows from other keys. */
+/* Returns whether the field's hint states the default that is in force. It need not if the default
+ * is zero or follows from other keys. */
 static bool is_number_right(struct survey *survey, struct spot spot, const char *shown)
 {
     const char *claim = strstr(shown, "不填就是");
@@ -79,13 +85,15 @@ static bool is_number_right(struct survey *survey, struct spot spot, const char 
     if (claim != nullptr) {
         return meaning < 0 || strtol(claim + strcspn(claim, "0123456789<"), nullptr, 10) == meaning;
     }
-    /* The checker asks for the numbers of a rhythm and of a threshold. */
+    /* The numbers of a repeat rule and of a threshold need no hint, because the content checker
+     * demands them. */
     return meaning <= 0 || strstr(shown, "不填就按") != nullptr ||
            (meaning == INT32_MAX && strstr(shown, "不填就不限") != nullptr) ||
            key_list_has("repeat threshold", spot.level.shape->word);
 }
 
-/* Objects with the same keys, words and numbers are the same case. */
+/* Returns whether this case has not been tried yet. Objects with the same keys, words and numbers
+ * count as one case. */
 static bool is_new_case(struct survey *survey, struct spot spot)
 {
     const char *name = arena_printf(&survey->scratch, "%s %s.%s", survey->sheet.shape->word,
@@ -126,8 +134,8 @@ static void check_spot(struct survey *survey, struct spot spot)
         sheet_find_lock(sheet, spot.level, spot.rule) != nullptr) {
         return;
     }
-    /* Neither key has an ordinary control. counter_looks tries the covers and the posters' order.
-     */
+    /* Skip an event's cover and a poster's position, which have no ordinary control. counter_looks
+     * tests them. */
     if (key_list_has("series.cover notice.position",
                      values_path(&survey->scratch, spot.level.shape->word, spot.rule->key))) {
         return;
@@ -234,7 +242,8 @@ static void save(struct browser *head, const char *path, const char *typed)
 {
     go(head, path);
     send_form(head, arena_printf(&arena, "do=save|%s", typed));
-    if (strstr(head->html, "id=\"editor\"") != nullptr) { /* It has advice. */
+    /* If the editor has advice about the form, it stays open, and the form must be saved again. */
+    if (strstr(head->html, "id=\"editor\"") != nullptr) {
         send_form(head, "do=save");
     }
     CHECK(is_at(head, "saved=1"));

@@ -1,4 +1,4 @@
-/* The content editor's pages without a script, on the example content. */
+/* Tests the content editor's pages without JavaScript, on the example content. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -67,7 +67,8 @@ static void check_unchanged(struct sheet *sheet, const char *id)
     buf_fini(&html.out);
 }
 
-/* These are edited beside the picture of the home screen, or session by session. */
+/* Returns whether this kind of content has special editor pages instead of the generic form: beside
+ * the picture of the home screen, or session by session. */
 static bool has_studio_pages(enum content_kind kind)
 {
     const uint64_t kinds = KIND(MENU) | KIND(SEASON) | KIND(NOTICE) | KIND(CHANGE);
@@ -75,7 +76,8 @@ static bool has_studio_pages(enum content_kind kind)
     return (kinds >> kind & 1U) != 0 && content_keys(mechanisms, kind, nullptr, keys) > 0;
 }
 
-/* A section without an editor fails here, and so does one without an example. */
+/* Checks the editor's form of each content object at the station. A content section without an
+ * editor fails the test, and with `with_pages` so does one without an example object. */
 static size_t check_all_at(const char *station, bool with_pages)
 {
     const struct sections sections = sections_gather(mechanisms);
@@ -189,7 +191,7 @@ static void test_errors_are_beside_their_fields(void)
     CHECK_STR(field(&head, "f.starts"), "三点多");
     CHECK(says(&head, "请选择“星期几”"));
 
-    /* Pasted text is cleaned, and a double click makes one activity. */
+    /* Pasted text is cleaned of invisible characters, and a double click creates only one event. */
     send_times(&head,
                "do=publish|" CLASS "|f.name=\ufeff手机\u200b课堂\u00a0\n|f.starts=15：00"
                "|f.closes_minutes=|f.waiting_max=|f.homes.rider=1",
@@ -263,7 +265,8 @@ static void test_copying_and_retiring(void)
 static void test_questions_and_options(void)
 {
     go(&head, "/content/request/new");
-    /* An option can choose the time limit that a new form begins with. */
+    /* A new request form begins with one urgency, which an option of a question can already
+     * select. */
     const char *limit = field(&head, "f.urgencies.0.id");
     CHECK(limit[0] != '\0' && says(&head, arena_printf(&arena, "<option value=\"%s\">", limit)));
     send_form(&head, "do=add:fields|f.name=借轮椅|f.line=送上门|f.fields.0.label=用多久？"
@@ -294,7 +297,8 @@ static void test_questions_and_options(void)
     CHECK_INT(officer.status, FORBIDDEN);
 }
 
-/* A question from a file may lack its class, but one from the editor may not. */
+/* A question in a content file may omit its privacy class, but a question made in the editor must
+ * have one. */
 static void test_a_new_question_says_whether_it_is_personal(void)
 {
     static const char *const kinds[] = {"choice", "choices", "number", "date", "halfdays", "place"};
@@ -333,7 +337,8 @@ static void test_a_copy_stays_private(void)
     CHECK(says(&head, locked));
     send_form(&head, "do=save|f.name=借拐杖|f.confidential=|f.fields.2.class=open");
     CHECK(says(&head, "id=\"error-fields.2.class\""));
-    /* The free text becomes a number, whose answers would usually be open. */
+    /* Change the free-text question into a number, whose answers would by default not be treated as
+     * personal. */
     send_form(&head, "do=save|f.confidential=|f.fields.2.class=staff|f.fields.1.class=open"
                      "|f.fields.0.kind=number|f.fields.0.max=9|f.fields.0.class=");
     CHECK(is_at(&head, "saved=1"));
@@ -350,7 +355,7 @@ static void test_a_copy_stays_private(void)
     CHECK_STR(field(&head, "f.fields.1.class"), "personal");
 }
 
-/* Returns the names on a published home screen, with a star after each large one. */
+/* Returns the names of the tiles on a published home screen, with a star after each large one. */
 static const char *list_tiles(enum visitor visitor)
 {
     const struct menu *menu = catalogue_menu_of_day(store_catalogue(home.world.hub.store), "demo",
@@ -430,7 +435,8 @@ static void test_a_warning_stops_the_saving_once(void)
     go(&head, link_to("page", "edit", "须知"));
     CHECK_STR(field(&head, "f.sections.0.body"), "• 身份证");
 
-    /* The default cost has its English, which the editor has never seen. */
+    /* The event's default cost has an English translation that the editor never showed. It must be
+     * dropped when the cost changes. */
     go(&head, link_to("series", "edit", "夜校"));
     send_form(&head, "do=publish|f.cost=每人 20 元");
     CHECK(says(&head, "什么时候生效") && strstr(head.html, "新的时间安排") == nullptr);
@@ -456,7 +462,7 @@ static void test_only_outdated_english_goes(void)
     CHECK_STR(field(&head, "f.found_by.en"), "lesson");
 }
 
-/* Whether the page has the field before its first fold. */
+/* Returns whether the field comes before the page's first collapsed section. */
 static bool is_in_front(const struct browser *browser, const char *name)
 {
     const char *at = strstr(browser->html, arena_printf(&arena, "name=\"f.%s", name));
@@ -615,9 +621,10 @@ static void test_a_refusing_disk_loses_nothing(void)
     head.is_writer_busy = false;
     send_form(&head, "do=publish");
     publish(&head);
-    check_key("series", "剪纸班", "ends", "\"16:30\""); /* and there is only one */
+    /* This also checks that the repeated submissions have created only one event of this name. */
+    check_key("series", "剪纸班", "ends", "\"16:30\"");
 
-    /* The text also outlasts the login. */
+    /* Typed text is also kept when the login expires. */
     go(&head, "/content/series/new");
     head.is_writer_busy = true;
     send_form(&head, "do=save|" CLASS "|f.name=编织班");
@@ -649,7 +656,8 @@ static void test_rights_and_wrong_addresses(void)
     go(&head, "/content/series?station=riverside");
     CHECK_INT(head.status, FORBIDDEN);
 
-    /* Shared forms are a station's own as long as no other station has a kiosk. */
+    /* Shared content counts as this station's own until another station has a kiosk, so move the
+     * kiosk to another station. */
     db_run(store_db(home.world.hub.store), "UPDATE kiosk SET station = 'riverside'", "");
     go(&head, "/content/subject");
     CHECK(says(&head, text_get(LANG_ZH, MSG_EDITOR_SHARED_NOT_YOURS)));

@@ -54,7 +54,8 @@ class EditorTest(PageTest):
         return found
 
     def tap_tile(self, made, holds=lambda tree: True):
-        """Visitors come until one finds the tile and the page, as a visit keeps its content."""
+        """Taps the tile of the object `made`, and returns the screen once `holds` accepts it. It
+        keeps beginning new visits, because a kiosk takes new content only between visits."""
         def visit():
             tree = self.kiosk.tree()
             if tree.has("nav.end"):
@@ -69,7 +70,7 @@ class EditorTest(PageTest):
         self.fill("name", "手机课堂")
         browser.run("editor['f.category'].value = 'learn'")
         browser.click(named("repeat.weekdays.tue"))
-        self.fill("ends", "8:00")  # Today's is over.
+        self.fill("ends", "8:00")  # This end time puts today's session in the past.
         browser.wait("/：.1月19日/.test(document.getElementById('next-dates').innerText)")
         self.fill("starts", "15：00")
         browser.press("Tab", 9)
@@ -164,13 +165,14 @@ class EditorTest(PageTest):
         self.fill("picture_zh", "一盏路灯")
         browser.wait_for("#preview img")
         browser.follow(".head [value=publish]")
-        browser.wait_for(".caution")  # No tile leads to the page.
+        browser.wait_for(".caution")  # The editor warns that no tile leads to the new page.
         self.look("page")
         self.publish()
         browser.open("%s/counter/content/page/edit/%s" % (self.page, self.id_of("page", "办卡")))
         browser.wait("editor['f.picture_zh'].value === '一盏路灯' &&"
                      "editor.querySelector('.picture-field img').naturalWidth > 0")
-        browser.wait_for("#preview img")  # It follows the form, although nothing was typed.
+        # The preview appears for the form, although nothing was typed.
+        browser.wait_for("#preview img")
 
     def retire(self, series):
         browser = self.browser

@@ -1,5 +1,6 @@
-"""Counts the clicks and the Chinese characters that the manager of one station needs for a class.
-The count begins at 今天. Clicks into fields and the text of 今天 do not count."""
+"""Counts the clicks and the typed Chinese characters that the manager of one station needs for a
+class. The count begins at the start page 今天 (Today). Clicks into fields and the text of that page
+do not count."""
 
 import json
 import re

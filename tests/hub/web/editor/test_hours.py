@@ -1,4 +1,5 @@
-"""A running station gets its hours by weekday, and changes a shared form for itself alone."""
+"""Tests that a running station can get opening hours by weekday, and can change a shared form for
+itself alone."""
 
 import json
 import pathlib

@@ -1,4 +1,5 @@
-"""A manager of a new centre uses 今天, the event's form and the posters in a real browser."""
+"""Tests in a real browser how the manager of a new centre uses the start page 今天 (Today), the
+form for an event, and the posters."""
 
 import json
 import os

@@ -1,4 +1,5 @@
-/* Two colleagues have the same form open. What the first publishes stays when the second does. */
+/* Two colleagues have the same form open. The first one's published changes must survive when the
+ * second publishes. */
 #include "core/content/load/content.h"
 #include "core/i18n/text.h"
 #include "core/store/revision.h"
@@ -21,7 +22,8 @@ static void change(struct browser *browser, const char *typed)
     publish(browser);
 }
 
-/* Each question is its label, with the names of its options in brackets. */
+/* Compares the published questions with `expected`, which gives each question as its label, with
+ * its options' names in brackets. */
 static void check_questions(const char *expected)
 {
     const char *id = nullptr, *found = "";
@@ -53,7 +55,7 @@ static void test_removed_entries_stay_removed(void)
     change(&first, "do=publish|f.category=home|f.fields.2.label=C|f.fields.2.kind=text");
     check_questions("A(xyz)B()C()");
 
-    /* The last entry of a list, and the first of a list within it. */
+    /* The first colleague removes the last question, and the first option of another question. */
     open_both("request", "R");
     send_form(&first, "do=remove:fields.2");
     send_form(&first, "do=remove:fields.0.options.0");
@@ -62,14 +64,15 @@ static void test_removed_entries_stay_removed(void)
     check_questions("A(yz)B()");
     check_key("request", "R", "line", "\"M\"");
 
-    /* Changes to different entries both hold. */
+    /* When the two colleagues change different questions, both changes are kept. */
     open_both("request", "R");
     send_form(&first, "do=remove:fields.1");
     change(&first, "do=publish");
     change(&second, "do=publish|f.fields.0.label=D");
     check_questions("D(yz)");
 
-    /* If both have changed one entry, the second reads the first one's words before she decides. */
+    /* If both colleagues changed the same entry, the second is shown the first one's change before
+     * deciding. */
     open_both("request", "R");
     change(&first, "do=publish|f.fields.0.label=E");
     send_form(&second, "do=publish|f.fields.0.label=F");

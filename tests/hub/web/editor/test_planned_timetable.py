@@ -26,7 +26,8 @@ class PlannedTest(Station):
         self.assertIn("equal to the live tables", self.hub.ctl("rebuild"))
 
     def plan(self, file, programme, first, **keys):
-        """Changes these keys from that day of January on, and returns what `load` says."""
+        """Changes these keys of a programme from day `first` of January on, by editing its file and
+        loading it. Returns the output of yizhanctl load."""
         path = self.content / "demo" / (file + ".yaml")
         before = path.read_text("utf-8")
         head, line, rest = before.partition("  - id: %s\n" % programme)

@@ -1,4 +1,5 @@
-/* The forms of teams, walls, care, maps, figures and the other sections, on the example content. */
+/* Tests the editor's forms for teams, public boards, care, maps, figures and the other content
+ * sections, on the example content. */
 #include <string.h>
 
 #include "base/str.h"
@@ -86,7 +87,8 @@ static void retire(const char *kind, const char *id)
     publish(&head);
 }
 
-/* A station has one of each, so the example's one goes first. */
+/* A station may have only one object of each of these kinds, so the example's object is removed
+ * first. */
 static void test_a_few_words_make_each_single_one(void)
 {
     static const char *const kinds[][2] = {
@@ -217,7 +219,8 @@ static void test_hours_and_holidays_have_one_place(void)
     go(&officer, "/studio/demo/daily");
     CHECK(says(&officer, "list/notice") && strstr(officer.html, "list/calendar") == nullptr);
 
-    /* An officer still changes the phones, and nothing else of the station. */
+    /* A community worker may still change the station's phone numbers, but nothing else of the
+     * station. */
     open_page(&officer, "station/edit/demo");
     CHECK(says(&officer, "\"f.night_phone\"") && strstr(officer.html, "\"f.address\"") == nullptr);
     send_form(&officer, "do=publish|f.phone=000-0111|f.name=别的站");
@@ -225,7 +228,8 @@ static void test_hours_and_holidays_have_one_place(void)
     check_key("station", "梧桐里 · 暖新驿家", "phone", "\"000-0111\"");
 }
 
-/* The form promises an answer before the activity's next date. */
+/* Removes the request form's link to an event (`before`), by which it promised a reply before that
+ * event's next date. */
 static void forget_meeting(const char *request)
 {
     open_page(&head, arena_printf(&arena, "request/edit/%s", request));
@@ -233,7 +237,7 @@ static void forget_meeting(const char *request)
     publish(&head);
 }
 
-/* Retires the object, after whatever its page names as being in the way. */
+/* Retires the object, after first retiring the objects that its page names as depending on it. */
 static void retire_with_users(const char *kind, const char *id, int depth)
 {
     for (int n = 0; n < 10 && depth < 4; n++) {
@@ -267,7 +271,8 @@ static void test_every_activity_can_be_retired(void)
     }
     CHECK_STR(select_text(arena_printf(&arena, "SELECT id %s", ours)), "");
     check_key("team", "腰鼓队", "meet", "none");
-    /* Without its one activity, the figure would have counted all of them. */
+    /* This figure counted only one event, which is now retired. It must switch to numbers entered
+     * by hand, or it would count all events. */
     check_key("figure", "理发人次", "counts", "\"entered\"");
 }
 

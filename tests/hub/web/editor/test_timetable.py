@@ -59,7 +59,9 @@ class TimetableTest(Station):
         browser.click("[name='f.repeat.weekdays.sat']")
         browser.click("[name='f.repeat.weekdays.sun']")
         browser.follow(".head [value=publish]")
-        if "/content/" in browser.value("location.pathname"):  # It warns of the words in `when`.
+        # The editor stays open to warn that the `when` text still describes the old days, so
+        # publish again.
+        if "/content/" in browser.value("location.pathname"):
             browser.follow(".head [value=publish]")
         self.assertIn("新的时间安排从哪天开始？", browser.text())
         self.assertIn("会被取消", browser.text())

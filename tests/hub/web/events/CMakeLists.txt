@@ -1,4 +1,4 @@
-# Only Debian's own Python has its icalendar.
+# The icalendar module is installed only for Debian's own Python.
 foreach(name IN ITEMS posters rooms calendar)
   add_test(NAME events_${name} COMMAND ${Python3_EXECUTABLE} -B test_${name}.py
     WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR})

@@ -1,4 +1,5 @@
-"""A booking made on a phone goes into its calendar. The file is read by icalendar."""
+"""Tests the calendar file that a phone can download for a booking. It is parsed with the icalendar
+module."""
 
 import re
 import urllib.parse

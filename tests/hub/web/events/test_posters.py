@@ -25,7 +25,7 @@ def run(*command):
     return subprocess.run(command, capture_output=True, text=True, check=False).stdout
 
 
-# It notes each text that a canvas is given, with the box that it takes in the picture.
+# This script records each text that is drawn on a canvas, with its bounding box in the picture.
 WATCH = """window.painted = [];
 const fillText = CanvasRenderingContext2D.prototype.fillText;
 CanvasRenderingContext2D.prototype.fillText = function (text, x, y) {
@@ -39,7 +39,8 @@ CanvasRenderingContext2D.prototype.fillText = function (text, x, y) {
 
 class Posters(EventTest):
     def check_picture(self, name, data, code):
-        """Checks the file, its QR code and that its texts fit, and returns them without spaces."""
+        """Checks the poster's PNG file, its QR code and that its texts fit. Returns those texts
+        without spaces."""
         folder = os.environ.get("YIZHAN_SHOTS", self.stage.folder)
         path = pathlib.Path(folder, f"picture-{name}.png")
         path.write_bytes(data)
@@ -62,7 +63,8 @@ class Posters(EventTest):
         return self.check_picture(name, file.read_bytes(), code)
 
     def print_page(self, name, code):
-        """Checks the sheet and its QR code, and returns its text without spaces."""
+        """Prints the poster to PDF, checks that it is one A4 page with the QR code, and returns its
+        text without spaces."""
         path = os.path.join(os.environ.get("YIZHAN_SHOTS", self.stage.folder), "paper-" + name)
         self.browser.wait("document.querySelector('.bill img, #event-picture img').naturalWidth")
         pdf = self.browser.ask("Page.printToPDF", preferCSSPageSize=True)["data"]
@@ -149,7 +151,8 @@ class Posters(EventTest):
         self.assertIn("3月1日", self.save_picture("longest", EVENTS + "/longest"))
         self.assertIn("写不下", self.read("#picture-shortened:not([hidden])"))
         self.assertEqual(self.read("#group-message").count(FACT), 5)
-        self.assertIn("2月15日", self.read("#group-message"))  # Booking opens then.
+        # The message for the group chat names the day on which booking opens.
+        self.assertIn("2月15日", self.read("#group-message"))
 
     def a_number_takes_the_place_of_the_code(self):
         self.open("/poster/by-call")

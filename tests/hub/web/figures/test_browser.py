@@ -1,4 +1,5 @@
-"""数据和报表 in Chromium, with a year of a station's life in a street of 30 stations."""
+"""Tests the page 数据和报表 (figures and reports) in Chromium, with a simulated year of one station
+in a street of 30 stations."""
 
 import base64
 import datetime
@@ -10,7 +11,7 @@ import sys
 
 from pages import TESTS, Clerk, PageTest
 
-import ending  # pages knows where these are
+import ending  # Importing `pages` has put these modules on the search path.
 from clocks import BEIJING
 from stage import BIN, ROOT, Hub, wait_until
 
@@ -34,7 +35,7 @@ menus:
     items:
       - {{id: tickets, icon: ticket, name: {{zh: 查进度, en: My tickets}}, target: tickets}}
 """
-# The texts of the charts that overlap another one, or leave their card.
+# This script returns the chart labels that overlap another one, or stick out of their card.
 COLLISIONS = """[...document.querySelectorAll('.chart')].flatMap(chart => {
   const card = chart.closest('.card').getBoundingClientRect();
   const texts = [...chart.querySelectorAll('text')].map(t => [t, t.getBoundingClientRect()])
@@ -123,7 +124,7 @@ class FiguresTest(PageTest):
                 self.check_page(browser, "%s-%d" % (name, width))
 
     def show(self, browser, name):
-        """Takes the whole page, at the width that is being checked."""
+        """Takes a screenshot of the whole page, at the width that is being checked."""
         browser.run("scrollTo(0, 0)")
         picture = os.environ.get("YIZHAN_SHOTS") and browser.ask(
             "Page.captureScreenshot", format="png", captureBeyondViewport=True)["data"]

@@ -1,5 +1,5 @@
-/* What staff note from a call, how a request is judged by its promise, and the recount of a month.
- */
+/* Tests what staff record from a resident's phone call, how a request is judged as on time or late,
+ * and recounting a past month. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -89,7 +89,9 @@ static void begin(struct stage *s)
     wait_hours(s, 0);
     sign_in(&s->greeter, s->home.badge, pin);
     look(&s->greeter, "");
-    move(&s->head, "refuse", "&note=no"); /* The world's own request would become overdue. */
+    /* Staff decline the request that the fixture has filed, because it would otherwise become
+     * overdue and change the figures. */
+    move(&s->head, "refuse", "&note=no");
 }
 
 static void end(struct stage *s)
@@ -100,7 +102,8 @@ static void end(struct stage *s)
     stop(&s->home);
 }
 
-/* The kiosk has not heard of anything that staff did since its last op. */
+/* Makes a resident's op on the ticket at the kiosk, and syncs afterwards. Until then the kiosk has
+ * not heard of any staff action since its last op. */
 static void resident_does(struct stage *s, enum op_kind kind, const char *ticket, const char *more)
 {
     world_do(s->kiosk->store, &s->kiosk->env, kind, ticket, more, PROOF_GENUINE);
@@ -133,7 +136,8 @@ static const char *complete(struct stage *s, const char *ticket)
     return ticket;
 }
 
-/* Such as "confirmed 5 1": the state, the rating and whether staff have noted that. */
+/* Returns a text such as "confirmed 5 1": the state, the rating, and whether staff entered the
+ * rating for the resident. */
 static const char *read_state(struct stage *s, const char *ticket)
 {
     struct query *row = db_query(
@@ -156,7 +160,8 @@ static struct ticket_view read_slip(struct stage *s, struct store *store, const 
     return view;
 }
 
-/* Both the hub and an offline kiosk must say it. */
+/* Returns whether the ticket's description has this label, both at the hub and at an offline
+ * kiosk. */
 static bool slip_says(struct stage *s, const char *ticket, const char *label)
 {
     int found = 0;
@@ -230,7 +235,8 @@ static void test_she_can_reopen_what_staff_confirmed(struct stage *s)
     CHECK_INT(count_figure(s, "satisfied").n, 0);
 }
 
-/* A kiosk of 0.6 reads only "state" and "rating", and sends these same ops. */
+/* A kiosk of release 0.6 reads only a ticket's "state" and "rating", and sends the same ops as this
+ * test. */
 static void test_an_older_kiosk_takes_part(struct stage *s)
 {
     const char *rung = complete(s, file(s, "order", "")),
@@ -258,7 +264,9 @@ static void test_who_may_note(struct stage *s)
         const char *ticket = file(s, kinds[i / 3], ""), *move = moves[i % 3];
         const char *before = read_state(s, i % 3 > 0 ? complete(s, ticket) : ticket);
         send(s, &stranger, ticket, move);
-        if (i >= 3) { /* A greeter cannot tell a confidential request from its twin. */
+        /* A greeter must not be able to tell a confidential request from the ordinary kind that has
+         * the same title. */
+        if (i >= 3) {
             send(s, &s->greeter, ticket, move);
             CHECK(says(&s->greeter, "<h1>meet<") &&
                   strstr(s->greeter.html, "居民来电话时") == nullptr);
@@ -308,7 +316,8 @@ static void test_coming_keeps_a_promise_to_come(struct stage *s)
     look(&s->head, FORMAT("/matter/%s", kept));
     CHECK(says(&s->head, "已按时到场") && slip_says(s, kept, "按约定的时间到场了"));
 
-    /* Neither other content nor a postponement of the work undoes that. */
+    /* The punctual arrival still counts after the content changes and after the work is
+     * postponed. */
     fixture_publish_changed(s->hub, 3, nullptr, nullptr, later_content);
     send(s, &s->head, kept,
          FORMAT("delay&why=1&number=%lld", (long long)s->home.world.clock.wall + HOUR_S));
@@ -489,7 +498,7 @@ static void test_her_month_has_the_ratings_of_the_figures(struct stage *s)
     CHECK_INT(count_figure(s, "rated").n, 1);
     check_unhappy(s, "wang", 1);
 
-    /* A colleague who mends it is not blamed for the first attempt. */
+    /* The colleague who completes the reopened request is not blamed for the first attempt. */
     wait_hours(s, 1);
     close_browser(&s->greeter);
     s->greeter = (struct browser){.home = &s->home};
@@ -542,7 +551,8 @@ static struct workbook download(struct stage *s, struct browser *browser, const 
     return book;
 }
 
-/* Counts the rows that have a cell with each of the two texts. */
+/* Counts the spreadsheet's rows that have a cell with the text `one` and, unless it is NULL, a cell
+ * with `other`. */
 static int filter(const struct sheet *sheet, const char *one, const char *other)
 {
     int n = 0;
@@ -589,9 +599,10 @@ static void test_every_list_agrees_with_the_page(struct stage *s)
         CHECK(says(&s->head, ">order：面粉<") && says(&s->head, "3 小时"));
         CHECK(i == 1 || says(&s->head, "value=\"take\""));
         look(&s->head, i < 2 ? paths[i] : FORMAT("/matter/%s", kept));
-        CHECK(says(&s->head, "已按时到场") &&
-              (i == 1 ||
-               strstr(s->head.html, "最晚时间") == nullptr)); /* The list has such a column. */
+        CHECK(says(&s->head, "已按时到场") && (i == 1 ||
+                                               /* The list (i == 1) may contain 最晚时间 (due time),
+                                                * because it has a column with this title. */
+                                               strstr(s->head.html, "最晚时间") == nullptr));
     }
     struct workbook book = download(s, &s->head, "/requests.xlsx?view=all");
     CHECK_INT(filter(book.sheets, "order：面粉", "晚了 3 小时"), 1);
@@ -625,7 +636,8 @@ static void check_last_month(struct stage *s, int differences)
     }
 }
 
-/* Each of them changes after the month's end. */
+/* Each request in this test changes after the month's end, and the month must still be recounted
+ * correctly. */
 static void test_a_past_months_open_requests_recount(struct stage *s)
 {
     const char *lead = file(s, "order", ""), *twin = file(s, "order", ""),

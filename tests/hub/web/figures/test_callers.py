@@ -1,4 +1,4 @@
-"""A clerk notes in a browser what a caller says."""
+"""Tests a clerk who records in a browser what a resident says on the phone."""
 
 from pages import PageTest
 

@@ -35,7 +35,7 @@ struct scene {
     struct browser head, street;
     struct arena arena;
     uint32_t tickets;
-    const char *rated; /* a ticket of station demo */
+    const char *rated; /* The ticket of a rated request at the station "demo". */
 };
 
 static void submit_op(struct scene *scene, enum op_kind kind, const char *body)
@@ -62,7 +62,8 @@ static void act(struct scene *scene, enum op_kind kind, const char *ticket, cons
               VERDICT_ACCEPTED);
 }
 
-/* Files a request that is due in two hours at that kiosk, and takes it. */
+/* Files a request at the numbered kiosk that is due in two hours, lets staff take it, and returns
+ * its ticket number. */
 static const char *take_new(struct scene *scene, int kiosk, const char *grid)
 {
     char *ticket = arena_alloc(&scene->arena, TICKET_SIZE);
@@ -86,7 +87,7 @@ static const char *settle_new(struct scene *scene, int kiosk, const char *grid, 
     return ticket;
 }
 
-/* The logins last, because only the wall clock moves. */
+/* Advances only the wall clock, so that the logins do not expire. */
 static void wait_for(struct scene *scene, int64_t seconds)
 {
     scene->home.world.clock.wall += seconds;
@@ -101,8 +102,9 @@ static void open_browser(struct scene *scene, struct browser *browser, const cha
     sign_in(browser, badge, pin);
 }
 
-/* In November, station demo keeps 3 of 5 promises and station s2 keeps 1 of 1. Station s3 has a
- * kiosk and no requests, and the other stations have neither. The scene ends on 4 December. */
+/* Sets up a November in which station demo settles 3 of 5 requests on time and station s2 settles 1
+ * of 1. Station s3 has a kiosk and no requests, and the other stations have neither. The clock ends
+ * on 4 December. */
 static void begin(struct scene *scene)
 {
     struct counter_world *home = &scene->home;
@@ -182,7 +184,8 @@ static const char *card(struct scene *scene, const struct browser *browser, cons
     return text_after(scene, cards, from, has_chart ? "<svg class=\"chart\"" : "</section>");
 }
 
-/* `name` ends with the tag that follows it. */
+/* Returns the text of the table row that has `name`. `name` must end with the HTML tag that follows
+ * it. */
 static const char *row(struct scene *scene, const struct browser *browser, const char *name)
 {
     return text_after(scene, strstr(browser->html, "<main"), name, "</tr>");
@@ -210,7 +213,8 @@ static void test_station(struct scene *scene)
     CHECK_STR(card(scene, head, "按时办好率"), "60.0% 上季 — 共算 5 件，超时 2 件");
 }
 
-/* The kiosk draws the same page data. */
+/* The staff pages under /ledger, which the kiosk also shows, must have the same numbers as the
+ * figures page. */
 static void test_other_pages_agree(struct scene *scene)
 {
     struct browser *head = &scene->head;
@@ -226,9 +230,11 @@ static void test_street(struct scene *scene)
 {
     struct browser *street = &scene->street;
     look(street, "/figures");
-    /* The average of the two rates would be 80 %. */
+    /* The street's rate is 4 of 6 requests. Averaging the two stations' rates would wrongly give 80
+     * %. */
     CHECK_STR(card(scene, street, "按时办好率"), "66.7% 上月 — 共算 6 件，超时 2 件");
-    /* The stations without a form of their own share a sheet, after that of station demo. */
+    /* The stations without a report form of their own share one table, which follows that of
+     * station demo. */
     CHECK_STR(row(scene, street, "来件</th>"), "5");
     CHECK(str_starts(row(scene, street, "受理事项</th>"), "件 1 "));
     CHECK_STR(row(scene, street, "2026年11月</th>"), "6 6 4 2 1 66.7% 4 75.0% 0 6");
@@ -238,8 +244,8 @@ static void test_street(struct scene *scene)
     CHECK(says(street, "/ledger/reports/2026-11?station=demo"));
 }
 
-/* The station's own name for a figure is used on its whole page, and the usual one for the street.
- */
+/* A station's own name for a figure is used throughout its page, and the standard name on the whole
+ * street's page. */
 static void test_one_name(struct scene *scene)
 {
     look(&scene->head, "/figures");
@@ -248,7 +254,8 @@ static void test_one_name(struct scene *scene)
     CHECK(says(&scene->street, ">受理事项</th>") && says(&scene->street, ">受理事项</h2>"));
 }
 
-/* Station s30 has not begun. Station s3 began in November, and gets its first request later. */
+/* Checks which month the station's figures page shows by default. Station s30 has no records yet.
+ * Station s3 began in November, and gets its first request later. */
 static void check_opening(struct scene *scene, const char *station, const char *month)
 {
     look(&scene->street, arena_printf(&scene->arena, "/figures?station=%s", station));
@@ -266,7 +273,8 @@ static void test_a_new_station(struct scene *scene)
           strstr(scene->street.html, "2026年12月") == nullptr);
 }
 
-/* All requests are of the week from 23 November. The running week lies in two months. */
+/* All requests were filed in the week that begins on 23 November. The current week spans two
+ * months. */
 static void test_weeks(struct scene *scene)
 {
     struct browser *head = &scene->head;
@@ -305,7 +313,7 @@ static void test_rights_and_bad_addresses(struct scene *scene)
     close_browser(&clerk);
 }
 
-/* How often the requests of some station and month have been counted. */
+/* Returns how often the query that counts a station's requests of one month has run. */
 static int64_t count_countings(struct scene *scene)
 {
     return world_int(
@@ -314,7 +322,8 @@ static int64_t count_countings(struct scene *scene)
         " AND sql NOT LIKE '%sqlite_stmt%'");
 }
 
-/* Only SQLite tells how often a statement has run. */
+/* Checks how often the query that counts a month's requests has run. That is skipped on PostgreSQL,
+ * because only SQLite reports how often a statement has run. */
 static void check_countings(struct scene *scene, int64_t expected)
 {
     if (!postgres_is_engine_of(store_db(scene->home.world.hub.store))) {
@@ -353,7 +362,7 @@ static void add_entry(struct scene *scene, const char *first, const char *last, 
                      first, last, more));
 }
 
-/* Each change comes after the page has kept the numbers from before it. */
+/* Each change is made after the page has cached the earlier numbers, and must still be shown. */
 static void test_later_changes_show(struct scene *scene)
 {
     struct browser *head = &scene->head;
@@ -362,7 +371,7 @@ static void test_later_changes_show(struct scene *scene)
     look(head, "/figures");
     CHECK_STR(row(scene, head, "2026年11月</th>"), "5 5 2 3 1 40.0% 3 66.7% 0 5");
 
-    /* The kiosk has been offline since it took this request on 29 November. */
+    /* The kiosk has been offline since this request was filed at it on 29 November. */
     char ticket[TICKET_SIZE];
     wait_for(scene, -5 * (int64_t)DAY_S);
     CHECK_INT(world_file(&world->kiosks[0], ticket).code, VERDICT_ACCEPTED);

@@ -1,4 +1,5 @@
-/* Lending, taking back, counting and labels at the PC. world_stop checks that a rebuild agrees. */
+/* Tests lending, returns, stock counts and item labels on the staff web page. world_stop checks
+ * that rebuilding the tables from the op log gives the same rows. */
 #include <stdio.h>
 #include <string.h>
 
@@ -142,7 +143,7 @@ static void test_one_field_lends_and_takes_back(struct scene *s)
     CHECK(left(s, "chair", 4) == 3 && doomed_envelopes(s) == 0);
 
     at_kiosk(s, OP_RETURN, ",\"group\":\"chair\",\"thing\":\"CHAIR0001\"");
-    press(li, "back", ""); /* on the page from before */
+    press(li, "back", ""); /* The button is pressed again on the outdated page. */
     CHECK(says(li, "没有记上") && left(s, "chair", 4) == 4);
 
     lend(li, CHAIR_1, "phone=13800000049");
@@ -176,7 +177,7 @@ static void test_the_register_names_the_borrower(struct scene *s)
     CHECK(says(&head, "名册里是杨春梅") && open_loans(s) == 0);
     CHECK_INT(world_int(s->hub, "SELECT count(*) FROM op WHERE kind = 'read'"), 1);
 
-    /* A greeter may not read the register. */
+    /* A greeter may not read the register of residents. */
     look(&s->li, "/shelf?code=CHAIR0001");
     CHECK(strstr(s->li.html, "查名册") == nullptr);
     submit(&s->li, "value=\"lend\"", "move=look&phone=13800000048");
@@ -290,7 +291,7 @@ static void test_counted_items(struct scene *s)
     follow(li);
     CHECK(says(li, "雨衣：清点好了") && says(li, "账上是 30") && left(s, "coat", 5) == 30);
 
-    /* Their loans outlast the items' retirement, and can still be ended. */
+    /* Loans outlast the retirement of the lent items, and can still be ended. */
     lend(li, CHAIR_1, "phone=13800000048");
     fixture_publish_changed(s->hub, 3, nullptr, nullptr, FAR);
     look(li, "/shelf");
@@ -357,7 +358,8 @@ static void test_items_find_their_way_home(struct scene *s)
     CHECK(says(li, "现在放在远站"));
     CHECK(left(s, "chair", 4) == 3 && stock_left(s->hub, "far", "chair", 4) == 5);
 
-    /* Neither the way home nor a count mends it. */
+    /* A chair marked as broken stays so when it returns to its own station, and after a stock
+     * count. */
     look(&sun, "/shelf?code=CHAIR0001");
     press(&sun, "broken", "");
     look(li, "/shelf?code=CHAIR0001");
@@ -460,7 +462,8 @@ static void test_labels(struct scene *s)
     CHECK_INT(label_read_number("powr", "POWRX7"), 0);
 }
 
-/* Returns whether this damaged label passes the check character. */
+/* Returns whether the damaged label text parses as another item of the group, check character
+ * included. If so, checks that it is recognised as possibly truncated. */
 static bool check_damaged(const char *text, const char *group, const struct code *whole)
 {
     struct code read;
@@ -493,7 +496,8 @@ static void test_every_cut_label_is_doubted(void)
     CHECK(!label_may_be_cut("YZT-CHAIR012-X", "chair", "CHAIR012"));
 }
 
-/* The same text may be a label that a station has made in another way. */
+/* A truncated label must be scanned a second time, because the same text could also be a label that
+ * a station made in another way. */
 static void test_a_cut_label_must_be_scanned_again(struct scene *s)
 {
     char shown[CODE_SHOWN_SIZE], typed[80];

@@ -16,16 +16,18 @@ ROWS = [line.split("\t") for line in TABLE.splitlines() if not line.startswith("
 REFUSAL = re.compile("没看懂|没有“[^”]*”这|分不清|下午还是凌晨|星期对不上")
 SKIPPED = re.compile(r"lang=|\.(xlsx|csv|ics|pdf|png|webp|svg)"
                      r"|/(guide|figures|retire|copy|photo|stop)\b")
-# These choices make a form read its date or time.
+# A form reads its date or time field only if these choices are selected.
 CHOICES = {"date": "own", "when": "later"}
-# The reason for a move and the place of an outage are too long, so that nothing is saved.
+# For each date or time field, the values that other fields of its form need. The reason for moving
+# a session and the place of an outage are deliberately too long, so that nothing is saved.
 CONDITIONS = {"f.repeat.dates": {"f.repeat.every": "date"}, "date": {"note": "长" * 40},
               "f.kinds.0.until": {"f.kinds.0.way": "call"},
               "f.closes_minutes.time": {"f.closes_minutes.day": "1"},
               **{"f.outage_" + field: {"f.outage": "water", "f.outage_place": "长" * 40}
                  for field in ("day", "starts", "ends")}}
 STRIDE = 7 if IS_SAMPLE else 1
-# The pages of the programmes are many and slow, and one function draws all their date fields.
+# Most programme pages are skipped: they are many and slow, and one function draws all their date
+# fields.
 UNSAMPLED = re.compile(r"/programmes/(?!(form/)?(series\.(holiday-care|feast-show)"
                        r"|gifts\.ginger-tea))")
 PAGES_MAX = 1500
@@ -33,7 +35,8 @@ PAGES_MAX = 1500
 
 class Fields(PageTest):
     def crawl(self, head, ids):
-        """Returns the link and the kind of each field, by the pattern of its page and its name."""
+        """Crawls the staff pages, and returns the link and the kind of each date or time field,
+        keyed by its page's URL pattern and its name."""
         links, seen, fields = collections.deque(["/counter", "/counter/more"]), set(), {}
         while links:
             link = links.popleft()
@@ -79,12 +82,14 @@ class Fields(PageTest):
             rows = [row for row in ROWS if kind.startswith(row[0])]
             with self.subTest(link=link, name=name):
                 form, values = self.read_form(head, link, name)
-                # The refused rows come first, so that none stays in the draft of the form.
+                # Try the invalid spellings first, so that none of them stays in the form's saved
+                # draft.
                 for _, typed, meant in reversed(rows[n % STRIDE::STRIDE]):
                     answer = head.submit(form, {**values, name: typed})
                     self.assertLess(answer.status, 500)
                     self.assertEqual(bool(REFUSAL.search(answer.text)), meant[0] == "!", typed)
-                    if "/edit/" in link and meant[0] != "!":  # Saving has outdated the form.
+                    # After a successful save, the form is out of date.
+                    if "/edit/" in link and meant[0] != "!":
                         form, values = self.read_form(head, link, name)
 
     def test_the_calendar_fills_in_a_day(self):

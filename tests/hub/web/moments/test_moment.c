@@ -1,4 +1,4 @@
-/* The reader of dates and times gives each row of spellings.tsv its meaning. */
+/* Checks that the parser of dates and times reads each row of spellings.tsv as that row says. */
 #include <string.h>
 
 #include "base/file.h"

@@ -39,7 +39,8 @@ function checkStyle(tree, report) {
       return this.atrule.name === "supports" ? this.skip : undefined;
     case "Rule":
       if (this.rule) report("nested rule");
-      /* The build has put a fallback after it, which is checked instead. */
+      /* This rule is skipped if the build has put a fallback after it. The fallback is checked
+       * instead. */
       return /^not selector\(:\w+\(html/.test(conditionOf(item.next?.data)) ? this.skip : undefined;
     case "Feature":
       check(data.css["at-rules"].media[node.name], "@media " + node.name);
@@ -87,7 +88,8 @@ function checkSelector(text, report) {
   try {
     tree = csstree.parse(text, {context: "selectorList"});
   } catch {
-    /* It may be a piece of a selector. */
+    /* The string is no complete CSS selector, but may be part of one, so its pseudo-classes are
+     * checked. */
     for (const [, name] of text.matchAll(/:([a-z-]+)/g)) if (isNewer(data.css.selectors[name])) report(":" + name);
     return;
   }

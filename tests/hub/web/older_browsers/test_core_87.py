@@ -7,7 +7,8 @@ from pages import Browser, PageTest
 
 import ending
 
-# A browser drops a rule that it cannot read, which leaves the @supports around it empty.
+# This script returns, for each @supports block of the style sheet, whether the browser could parse
+# its fallback. A browser drops a rule that it cannot parse, which leaves the block empty.
 ARE_FALLBACKS_READ = """[...document.styleSheets[0].cssRules]
     .flatMap(rule => rule.media ? [...rule.cssRules] : rule)
     .filter(rule => rule instanceof CSSSupportsRule).map(rule => rule.cssRules.length > 0)"""
@@ -18,7 +19,8 @@ class OldBrowser(Browser):
         return ["/usr/bin/python3", "-B", str(pathlib.Path(__file__).with_name("core_87.py"))]
 
     def type(self, text):
-        """Qt never answers the protocol's key events."""
+        """The text is inserted by script, because Qt never answers the DevTools protocol's key
+        events."""
         self.run("document.execCommand('insertText', false, %s)" % json.dumps(text))
 
     def sign_in(self, clerk):
@@ -52,7 +54,8 @@ class Core87Test(PageTest):
         self.act_as_older_cores(browser)
 
     def settle_a_request(self, browser):
-        """It takes the first row, over which the last row's link must not lie."""
+        """Opens the first request of the list and marks it as done. The click must open that row,
+        which the last row's link must not cover."""
         browser.go("/requests")
         ticket = browser.value("document.querySelector('#results a.open').pathname").split("/")[3]
         browser.follow("#results a.open")
@@ -84,7 +87,7 @@ class Core87Test(PageTest):
 
     def get_an_alarm(self, browser):
         browser.go("/requests")
-        browser.click("h1")  # The first click turns the sound on.
+        browser.click("h1")  # A browser lets a page play sound only after a first click.
         self.file("-", 1, "灯不亮")
         browser.wait("document.querySelectorAll('#results a.open').length === 3")
         self.file("-", 0, "sos")
@@ -93,7 +96,8 @@ class Core87Test(PageTest):
         self.assertNotIn("连不上服务器", browser.text())
 
     def act_as_older_cores(self, browser):
-        """Core 83 has no gaps in a flex box, and an older one skips each @supports selector()."""
+        """Checks the fallbacks for browsers older than this one by imitating them. Chromium 83 has
+        no gaps in a flex box, and older versions skip each @supports selector()."""
         left = "document.querySelector('.brand span').offsetLeft"
         with_gap = browser.run(left)
         browser.run("spaceFlexItems(); document.querySelector('.brand').style.gap = 0")

@@ -12,12 +12,12 @@ ROOT = HERE.parents[3]
 HUB = ROOT / "src/hub"
 add_fallbacks = runpy.run_path(str(HUB / "web/older_browsers.py"))["add_fallbacks"]
 
-# A page works without these styles.
+# Newer CSS features that are allowed, because a page still works without them.
 POLISH = {"accent-color", "text-underline-offset", "text-decoration-thickness", ":focus-visible",
           "@media forced-colors", "@media scripting", "text-wrap", ":file-selector-button",
           "appearance", "box-decoration-break", "print-color-adjust",
           "list-style-type: disclosure-open", "page", "size", "scrollbar-width", "scrollbar-color"}
-# These files have a fallback of their own.
+# Pairs of a file and a newer feature that it may use, because the file has its own fallback.
 HANDLED = {("web/hours/hours.css", "@container"), ("web/hours/hours.css", "container-type"),
            ("web/shell/alerts.js", ".audioSession"), ("public/frame/history.js", ".canGoForward"),
            ("web/posters/event_picture.js", ".Segmenter"),

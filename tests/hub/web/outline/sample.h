@@ -1,5 +1,6 @@
-/* A ledger that uses every part of tables and forms. Its records are the members of staff, and its
- * form stores all answers in the envelope of a member's phone number. */
+/* A sample ledger (a feature's set of staff pages) that uses every part of tables and forms. Its
+ * records are the staff members, and its form stores all answers in the encrypted data of a
+ * member's phone number. */
 #ifndef HUB_WEB_OUTLINE_SAMPLE_H
 #define HUB_WEB_OUTLINE_SAMPLE_H
 
@@ -7,7 +8,8 @@
 
 enum { SAMPLE_ROWS = 120, SAMPLE_MECHANISMS_MAX = 128 };
 
-/* `room` must outlive the store. */
+/* Adds the sample ledger to the store's list of features. `room` receives the extended list, and
+ * must outlive the store. */
 void sample_install(struct store *store, const struct mechanism *room[SAMPLE_MECHANISMS_MAX]);
 
 #endif

@@ -1,5 +1,5 @@
-/* Tables and forms of several fields, in a browser and at kiosks of this and of earlier releases.
- */
+/* Tests the staff pages' tables and their forms with several fields, in a browser and at kiosks of
+ * this and of earlier releases. */
 #include <string.h>
 
 #include <jansson.h>
@@ -30,7 +30,7 @@ static void send_form(struct browser *browser, const char *mark, const char *fie
     follow(browser);
 }
 
-/* Follows the link of that part. */
+/* Follows the link of the page part that has this id. */
 static void click(struct browser *browser, const char *id)
 {
     SCOPED_ARENA arena = {};
@@ -58,7 +58,7 @@ static void test_errors_and_saving(struct browser *head)
     CHECK(says(head, "Eleven digits") && says(head, "没有“1946-02-30”这一天") &&
           says(head, "没有“25:00”这个钟点") && says(head, "请选一项") &&
           says(head, "value=\"1946-02-30\""));
-    /* A choice brings a further field, which is not yet called missing. */
+    /* Making a choice reveals a further field, which is not yet reported as missing. */
     send_form(head, FORM, "part=-refresh&f.phone=13800000001&f.side=west");
     CHECK(says(head, "name=\"f.gate\"") && lacks(head, "class=\"error\""));
     send_form(head, FORM, "part=save&f.phone=13800000001&f.side=west");
@@ -80,7 +80,7 @@ static void test_two_clerks(struct browser *head, struct browser *li)
     look(head, EDIT_LI);
     look(li, EDIT_LI);
     send_form(li, FORM, "part=save&f.phone=13800000002&f.born=1946-06-02&f.at=09:30" AS_SAVED);
-    /* She leaves the number alone, and empties two other fields. */
+    /* The user leaves the phone number unchanged, and empties two other fields. */
     send_form(head, FORM, "part=save&f.phone=13800000001&f.born=&f.at=09:30&f.side=east");
     CHECK(says(head, "[13800000002||09:30|east|]"));
 
@@ -137,7 +137,8 @@ static void test_page_in_a_row(struct browser *head)
     send_form(head, FORM, "part=save&f.phone=13800000006&f.side=east");
     CHECK(says(head, "[13800000006|") && lacks(head, FORM) && says(head, "Name 11.") &&
           lacks(head, "Name 10.") && lacks(head, "Name 3."));
-    /* The ledger has no such page, and gives its list instead. */
+    /* The link leads to a page that the sample ledger does not have, so the ledger shows its list
+     * instead. */
     click(head, "edit.n11");
     CHECK(says(head, "这一页已经变了") && lacks(head, "id=\"open\""));
 }
@@ -196,7 +197,7 @@ struct kiosk {
     struct arena arena;
 };
 
-/* The question and the answer travel as JSON. */
+/* Opens a ledger page as a kiosk does, passing the request and the response through JSON. */
 static void go(struct kiosk *kiosk, const char *path)
 {
     SCOPED_BUF text = {};
@@ -282,7 +283,7 @@ static void test_kiosk_form(struct kiosk *kiosk)
     touch(kiosk, "needs-done");
     const struct ledger_deed *deed = find(kiosk, "save")->deed;
     CHECK_STR(deed != nullptr ? deed->said : "", "[13800000007|||west|meals]");
-    /* What was typed about one person is not an answer about another. */
+    /* Text that was typed about one person is not carried over to another person's form. */
     go(kiosk, "sample/edit/wang");
     CHECK_STR(kiosk->page.input.text, "");
     go(kiosk, "");
@@ -302,7 +303,8 @@ static void test_kiosk_room(struct kiosk *kiosk)
     go(kiosk, "");
 }
 
-/* A stored record is shown at once, and the record of that keeps none of the choices. */
+/* A form for changing a record shows the stored values at once. The access log's entry for that
+ * view has the page's plain path, without the choices that were made in the form. */
 static void test_kiosk_change(struct kiosk *kiosk)
 {
     go(kiosk, "sample/edit/li");
@@ -312,7 +314,8 @@ static void test_kiosk_change(struct kiosk *kiosk)
     CHECK(strstr(kiosk->access.body, "\"path\":\"sample/edit/li\"") != nullptr);
 }
 
-/* Fields and filters are left out, because only ledger_field and ledger_filter make them. */
+/* Renders every combination of three kinds of page part that have no texts. Fields and filters are
+ * left out, because only ledger_field and ledger_filter make them. */
 static void test_parts_without_texts(struct store *store)
 {
     constexpr int KINDS = OUTLINE_FIELD;

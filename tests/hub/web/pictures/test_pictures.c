@@ -62,7 +62,7 @@ static void send_file(struct browser *browser, struct buf *form, struct upload f
     buf_fini(form);
 }
 
-/* Sends it as pictures.js does. */
+/* Uploads the file as pictures.js does. */
 static void upload(struct browser *browser, struct upload file)
 {
     struct buf form = {};
@@ -107,7 +107,8 @@ static void check_refused(struct stage *stage, struct upload file, enum upload_r
     CHECK_INT(count_stored(stage), 0);
 }
 
-/* The file claims 20000 by 20000 pixels and has none, so only its header can have refused it. */
+/* Returns a JPEG whose header claims 20000 by 20000 pixels that the file does not have. A refusal
+ * for its size must therefore come from the header alone. */
 static struct upload make_huge_jpeg(struct stage *stage)
 {
     struct upload file = make_jpeg(stage, 16, 16);

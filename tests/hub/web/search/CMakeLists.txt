@@ -11,5 +11,6 @@ set_tests_properties(counter_search_notes PROPERTIES
 yizhan_long_tests(counter_search counter_search_notes)
 yizhan_test_seconds(20 counter_search)
 
-# In CI, test_counter_search and counter_search_notes use the search.
+# This is an extra test, because test_counter_search and counter_search_notes already cover the
+# search in CI.
 yizhan_extra_tests(counter_search)

@@ -1,4 +1,5 @@
-"""A greeter finds her own telephone note again, and her colleague only until it is taken."""
+"""Tests that a greeter can find the request that she entered from a phone call. Her colleague can
+find it only until it is taken."""
 
 import os
 import re
@@ -23,7 +24,8 @@ class Notes(Station):
             self.assertEqual(re.findall(r'/matter/(\w+)"', results), tickets, typed)
 
     def check_own_form(self, author, colleague):
-        """Both find the name on any form, until one of them takes it."""
+        """Both clerks can find a request of any kind by the caller's name, until one of them takes
+        it."""
         send(author, author.get("/counter/new/request/home-repair"),
              {"f.a.what": "tap", **DOOR, **CALLER, "f.name": "张建国"})
         ticket = self.hub.rows("SELECT ticket FROM request ORDER BY op DESC")[0]["ticket"]

@@ -1,4 +1,5 @@
-/* The addresses of the search: what they give away, the old ones, and bad ones. */
+/* Tests the URLs of the search: that they reveal no search words, and that old and malformed ones
+ * are handled. */
 #include <stdio.h>
 #include <string.h>
 
@@ -23,7 +24,7 @@ static void test_address_hides_the_words(struct counter_world *home, struct brow
     follow(li);
     CHECK(says(li, "没有找到") && strstr(li->html, "改用电话后四位") == nullptr);
 
-    /* Another tab searches for something else, and this one is opened again. */
+    /* Another tab searches for something else, and the first search's URL is then opened again. */
     post(li, "/search", "find=Zhang");
     (void)snprintf(path, sizeof path, "%s&kind=%%3Cb%%3E&page=-1", address);
     look(li, path);
@@ -94,7 +95,8 @@ static void test_words_in_the_list(struct browser *li)
     CHECK(says(li, "含“nothing”") && strstr(li->html, "<tbody>") == nullptr);
 }
 
-/* The booking was never checked in. A greeter who finds no request is told what else to enter. */
+/* A booking that was never checked in is listed as ended once its session is past. The page also
+ * tells a greeter that searching by name may not find requests. */
 static void test_past_booking(struct counter_world *home, struct browser *li)
 {
     post(li, "/search", "find=K");

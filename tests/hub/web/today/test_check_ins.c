@@ -1,4 +1,5 @@
-/* A rest stop without a grid sees its check-ins: today, by day, by month and by kiosk. */
+/* Tests the riders' check-in figures of a rest stop that has no area (grid): today, by day, by
+ * month and by kiosk. */
 #include <string.h>
 
 #include "base/str.h"
@@ -25,7 +26,8 @@ static void check_in(int kiosk, int n)
     world_settle(&home.world);
 }
 
-/* Each visit has a new clerk, because a login does not last for weeks. */
+/* Returns the text between `from` and `until` on a staff page. Each call hires and signs in a new
+ * clerk, because a login does not last for weeks. */
 static const char *read_page(const char *station, const char *clerk, const char *path,
                              const char *from, const char *until)
 {
@@ -71,7 +73,8 @@ int main(void)
               "合计 10 7 3 2027年3月 5 3 2 2027年2月 5 4 1 2027年1月 0 0 0");
     CHECK(strstr(read_page("far", "d", "/ledger/check-ins", "<main", "</main>"), "没有人签到") !=
           nullptr);
-    /* February has no 31st, and the days after its end belong to March. */
+    /* The comparison with "the same period last month" on 31 March must stop at February's end, and
+     * not count days of March. */
     wait_until(3, 31, 9 * HOUR_S);
     CHECK_STR(read_page("demo", "e", "", "上月同期", "</dl>"), "上月同期 5 人次");
     test_export();

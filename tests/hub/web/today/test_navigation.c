@@ -26,7 +26,8 @@ static void check_links(struct browser *browser, const char *markup, json_t *see
         if (count != nullptr) {
             *count = '\0';
         }
-        /* The entry of the kiosk's screen is named after all of its tabs. */
+        /* The navigation entry for the kiosk's screen is skipped, because its label covers all of
+         * its tabs. */
         if (str_starts(path, "/studio") && count != nullptr) {
             continue;
         }
@@ -105,7 +106,8 @@ static void test_rest_stop(void)
     stop(&home);
 }
 
-/* The last event is stopped while somebody has a place in it. */
+/* Tests the navigation after the station's last event is removed while somebody still has a booking
+ * for it. */
 static void test_open_work(void)
 {
     char badge[BADGE_CODE_SIZE], ticket[TICKET_SIZE];

@@ -1,4 +1,5 @@
-/* A manager dismisses a warning until it ends or changes. */
+/* Tests that a manager can dismiss a health warning, which stays hidden until it ends or
+ * changes. */
 #include <string.h>
 
 #include "core/i18n/msg/administration.h"
@@ -9,7 +10,8 @@
 #include "hub/web/today/scene.h"
 #include "support/check.h"
 
-/* A warning that every test hub of its engine has. */
+/* A health check that warns on every test hub with the database engine in use, and the advice that
+ * its warning shows. */
 static enum health_check check;
 static const char *advice;
 
@@ -31,7 +33,8 @@ static void press(struct browser *browser)
     CHECK_INT(browser->status, REDIRECT);
 }
 
-/* As the hub's monitor does, but the warning is made out to have this level and variant. */
+/* Reports the hub's health as its monitor does, but forces the warning to have this level and
+ * variant. */
 static void report(enum health_level level, const char *variant)
 {
     struct store *store = home.world.hub.store;
@@ -68,7 +71,9 @@ static void test_returning(struct browser *head)
         press(head);
         CHECK_STR(find_warning(head), "dismissed");
         report(level, level == HEALTH_WARNING ? "changed" : nullptr);
-        CHECK(world_holds(&home.world)); /* It rebuilds the tables. */
+        /* world_holds also rebuilds the tables from the op log and checks that they are
+         * unchanged. */
+        CHECK(world_holds(&home.world));
         CHECK_STR(find_warning(head), "shown");
     }
 }
@@ -85,7 +90,7 @@ static void test_refusals(struct browser *head, struct browser *clerk)
     post(clerk, "/warning", "warning=reserve/none//&move=dismiss");
     CHECK_INT(clerk->status, FORBIDDEN);
     CHECK_STR(find_warning(head), "shown");
-    /* That alarms reach nobody is said once. */
+    /* The warning that alarms reach no one appears only once. */
     CHECK(says(head, "unreachable") && strstr(head->html, "data-check=\"channel\"") == nullptr);
 }
 

@@ -1,4 +1,5 @@
-/* Which codes open the report pages, and for how long. */
+/* Tests which codes in the link of a rider card or a poster open the phone pages for reporting a
+ * problem, and for how long. */
 #include <stdio.h>
 #include <string.h>
 

@@ -1,4 +1,4 @@
-/* Turns what somebody does into an op at the hub. */
+/* Turns a simulated action of a visitor or of staff into an op in the demo hub's database. */
 #include <stdarg.h>
 #include <stdlib.h>
 #include <string.h>
@@ -30,8 +30,8 @@ const char *act_contact(struct history *history, const char *name, const char *p
     return arena_printf(&history->arena, "{\"name\":\"%s\",\"phone\":\"%s\"}", name, phone);
 }
 
-/* No kiosk accepts the invented phone numbers, so their slow contact keys would never be matched.
- * Random keys take their place. */
+/* Encrypts the op's personal data with a random contact key. Real keys are slow to derive, and
+ * would never be matched because no kiosk accepts the invented phone numbers. */
 static enum status seal(struct history *history, const struct act *act, unsigned char **box,
                         struct envelope *out)
 {
@@ -65,8 +65,9 @@ static enum status send(struct history *history, const struct act *act, struct o
     return store_submit(store, act->kind, op->body, envelope, &context, &op->id, out);
 }
 
-/* Marks an order as printed at the counter when it was made. Otherwise the demo's kiosk would
- * print an order slip for each one of the last weeks. */
+/* Adds "on_paper" to the body of an op that staff would get a printed work order for, which marks
+ * that as printed. Otherwise the demo's kiosk would print a work order for each such op of the last
+ * weeks. */
 static const char *mark_as_printed(struct history *history, enum op_kind kind, const char *body)
 {
     bool is_order = kind == OP_FILE || kind == OP_REOPEN || kind == OP_WITHDRAW ||

@@ -1,4 +1,5 @@
-/* Bookings of activities and rooms, the records of events, and the volunteers who helped. */
+/* Generates the demo history's bookings of activities and rooms, its records of past events, and
+ * the volunteers who helped. */
 #include "base/str.h"
 #include "features/teams/content.h"
 #include "features/teams/volunteer.h"
@@ -6,7 +7,8 @@
 
 enum {
     BOOKED_DAYS_AHEAD = 12,
-    SEATS_BOOKED_MAX = 24, /* larger audiences mostly come without booking */
+    /* No more seats than this are booked, because larger audiences mostly come without booking. */
+    SEATS_BOOKED_MAX = 24,
     FIRST_VOLUNTEERS = 18,
 };
 
@@ -31,7 +33,8 @@ static const char *address(struct history *history, struct identity person)
     return arena_printf(&history->arena, "%s%s", person.surname, person.is_woman ? "女士" : "先生");
 }
 
-/* event->n is the number of seats, and event->due_at the session's start. */
+/* Books a session for an invented person. event->n is the number of seats, and event->due_at the
+ * session's start. */
 static bool send_booking(struct history *history, struct event *event)
 {
     const struct series *series = event->subject;
@@ -88,7 +91,8 @@ static bool find_session(const struct history *history, const struct series *ser
     return true;
 }
 
-/* At least a third of the seats stay free, so whoever tries the demo can always book. */
+/* Schedules the bookings for the session on `day`. Unless it has only one seat, at least a third of
+ * the seats stay free, so that whoever tries the demo can book. */
 static void plan_bookings(struct history *history, struct event *event, day_number day)
 {
     const struct series *series = event->subject;
@@ -98,7 +102,8 @@ static void plan_bookings(struct history *history, struct event *event, day_numb
     int seats = capacity == 1 ? 1 : capacity * (percent + chance_between(history, -12, 12)) / 100;
     for (; seats > 0; seats -= event->n) {
         event->n = bookable->party_max > 1 && seats > 1 && chance_percent(history, 40) ? 2 : 1;
-        /* Most people book soon after they hear of it. */
+        /* The booking is made on a random day before the session, with early days more likely,
+         * because most people book soon after they hear of it. */
         int latest = chance_between(history, 0, day - 1 - history_today(history));
         instant at = chance_today(history, 9, 18);
         history_schedule(history, event, book,
@@ -106,7 +111,8 @@ static void plan_bookings(struct history *history, struct event *event, day_numb
     }
 }
 
-/* Plans the sessions that come into view today; on the first day, all that are in view. */
+/* Plans bookings for the session that today comes within the booking horizon. On the first day, it
+ * does so for all sessions within it. */
 static void plan_series(struct history *history, const struct series *series)
 {
     const struct bookable *bookable = &series->bookable;
@@ -126,7 +132,8 @@ static void plan_series(struct history *history, const struct series *series)
     }
 }
 
-/* A booking for the handout: the first activity that is at least two days after the end. */
+/* Makes the booking whose receipt the demo's user can scan. It is for the first suitable activity
+ * at least two days after the history ends. */
 static void book_for_handout(struct history *history, struct event *event)
 {
     const struct catalogue *catalogue = history->catalogue;
@@ -166,7 +173,8 @@ static void enlist(struct history *history, [[maybe_unused]] struct event *event
     }
 }
 
-/* The team that meets at the series; without a series, any that suits the occasion. */
+/* Returns the quoted id of the volunteer team that meets at the event `series`, or, if that is
+ * NULL, of any team that suits the occasion. Returns "" if there is none. */
 static const char *team_of(struct history *history, const struct series *series,
                            const struct occasion *occasion)
 {
@@ -185,8 +193,8 @@ static const char *team_of(struct history *history, const struct series *series,
     return "";
 }
 
-/* event->subject is the series or NULL, event->detail the occasion or NULL, event->n the minutes.
- */
+/* Enters the staff's record of an activity that has taken place. event->subject is its series or
+ * NULL, event->detail its occasion or NULL, and event->n its length in minutes. */
 static void write_record(struct history *history, struct event *event)
 {
     const struct series *series = event->subject;

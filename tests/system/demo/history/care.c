@@ -1,4 +1,5 @@
-/* Care files of older residents who live alone, with visits, calls and curtain checks. */
+/* Generates the demo history's care files of older residents who live alone, with visits, calls and
+ * checks that their curtains have been opened. */
 #include "base/str.h"
 #include "features/care/content.h"
 #include "features/care/standing.h"
@@ -6,8 +7,8 @@
 
 constexpr int FIRST_FILES = 12;
 constexpr int CARED_FOR_FROM_AGE = 70;
-/* The first files' visits are timed to be due on the day when the demo opens, whichever that is.
- * The manager looks after half of these, because the demo signs in as the manager. */
+/* The visits of this many care files are timed to be due on the day when the demo opens, whichever
+ * that is. The manager looks after half of these, because the demo signs in as the manager. */
 constexpr int TIMED_FILES = 8;
 
 static const struct text remarks[] = {
@@ -23,7 +24,8 @@ static const struct text remarks[] = {
     {"", ""},
     {"", ""}};
 
-/* What the officer ticked on the form. The first option of each note says that all is well. */
+/* Returns the options that a community worker ticked on the form for a care visit, chosen at
+ * random. Mostly that is each question's first option, which says that all is well. */
 static const char *visit_notes(struct history *history, const struct care_plan *plan)
 {
     struct buf zh = {}, en = {}, out = {};
@@ -85,7 +87,8 @@ static void look_in(struct history *history, struct event *event)
     act_format(history, act, "'person':'%s','way':'%s','result':'%s','day':%d", one->id,
                care_way_word(kind->way), care_result_word(result), history_today(history));
     int days = result == CARE_NO_ANSWER ? 1 : kind->every_days;
-    /* What would fall on a day off is done before it, if there is a working day in between. */
+    /* A visit that would fall on a day off is moved to an earlier working day, if there is one in
+     * between. */
     for (int earlier = days; earlier > 0 && earlier > days - 4; earlier--) {
         if (history_is_working_day(history, history_today(history) + earlier)) {
             days = earlier;
@@ -125,7 +128,8 @@ static void begin_kind(struct history *history, struct event *event, const struc
     history_schedule(history, event, look_in, history->now + MINUTE_S);
 }
 
-/* Everybody is visited. Every third person has one of the other kinds of care as well. */
+/* Opens a care file. Every file has visits, and every third has one of the other kinds of care as
+ * well. */
 static void open_file(struct history *history, struct event *event)
 {
     const struct care_plan *plan = plan_of(history);
@@ -155,7 +159,8 @@ static void plan_file(struct history *history)
     }
     for (size_t tries = 0; chosen == nullptr && tries < history->residents_n; tries++) {
         struct resident *one = residents_pick(history, CARED_FOR_FROM_AGE, 120);
-        /* Three files in four are in the seniors' grid, as long as it has people without one. */
+        /* Three care files in four go to residents of the area HISTORY_SENIORS_GRID, as long as it
+         * has suitable people without a file. */
         bool is_anywhere = event.n % 4 == 1 || tries > history->residents_n / 2;
         if (one != nullptr && one->lives_alone && !one->has_care_file &&
             (is_anywhere || str_equal(one->home.estate->grid, HISTORY_SENIORS_GRID))) {

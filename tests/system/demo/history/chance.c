@@ -1,5 +1,5 @@
-/* The history's dice, and the invented people and times that come from them. The dice are seeded
- * by the history's first day, so the same moment always gives the same history. */
+/* The history's random numbers, and the invented people and times that come from them. The seed is
+ * the history's first day, so the same moment always gives the same history. */
 #include "core/content/catalogue/building.h"
 #include "features/roster/content.h"
 #include "system/demo/history/history.h"
@@ -71,7 +71,8 @@ static const struct text surnames[] = {
     {"杜", "Du"},    {"叶", "Ye"},    {"程", "Cheng"}, {"苏", "Su"},   {"魏", "Wei"},
     {"吕", "Lyu"},   {"丁", "Ding"},  {"任", "Ren"}};
 
-/* A given name is one character of each list. By generation (old, middle, young), then by sex. */
+/* A given name takes one character from each of two lists. The lists are indexed by generation
+ * (old, middle, young), then by sex. */
 constexpr int SYLLABLES = 8;
 static const struct text given_names[3][2][2][SYLLABLES] = {
     {{{{"德", "De"},

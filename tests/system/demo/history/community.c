@@ -1,15 +1,18 @@
-/* What happens only now and then: offers and jobs, alarms, checks of the emergency stock,
- * posters, and amounts that staff enter by hand. */
+/* Generates the demo history's rarer events: offers of help and job adverts, alarms, checks of the
+ * emergency stock, posters, and figures that staff enter by hand. */
 #include "base/str.h"
 #include "features/emergency/content.h"
 #include "features/stats/indicators/content.h"
 #include "system/demo/history/history.h"
 
-/* Each happens so many days before the end, with these members in its body. */
+/* An event that happens `days_ago` days before the history ends, with these JSON members in its
+ * op's body. */
 struct dated {
     int days_ago;
     const char *members;
-    struct text more; /* further members, which hold only one language */
+    /* Further JSON members, given for each language. Only those of the history's language are
+     * used. */
+    struct text more;
 };
 
 static const struct dated offers[] = {
@@ -54,7 +57,7 @@ static const struct dated offers[] = {
       "'employer':'Xunda Express','place':'Wanghe Road','pay':'22 yuan an hour'"}},
 };
 
-/* Without members, a visitor presses the emergency button. */
+/* An entry without JSON members is a visitor's press of the emergency button. */
 static const struct dated alarms[] = {
     {103, nullptr, {nullptr, nullptr}},
     {69,
@@ -150,7 +153,8 @@ static void plan_dated(struct history *history, const struct dated *all, size_t 
     }
 }
 
-/* The first opens the station's forms to residents' phones, and the demo page scans the second. */
+/* Creates two posters. The first opens the station's forms to residents' phones, and the demo page
+ * scans the second. */
 static void make_posters(struct history *history)
 {
     ACT_STAFF(history, MEMBER_HEAD, OP_POSTER_ADD, "'station':'" HISTORY_STATION "'");

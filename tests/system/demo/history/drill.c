@@ -1,5 +1,5 @@
-/* Last week's night drill and test call, which show the alarm check that the phones work. They go
- * through a provider that exists only for these minutes and sends nothing. */
+/* Last week's night drill and test call, which let the page that checks alarms report that the
+ * phones work. They go through a provider that exists only for these minutes and sends nothing. */
 #include "features/alarm_chain/drill.h"
 #include "base/str.h"
 #include "core/domain/phone.h"
@@ -21,7 +21,8 @@ static void check(enum status status, const struct verdict *verdict, const char 
     }
 }
 
-/* The provider accepts every message, and reports every call as heard. */
+/* Simulates a messaging provider that accepts every pending message, and reports every phone call
+ * as answered. */
 static void deliver(struct history *history, [[maybe_unused]] struct event *event)
 {
     struct store *store = history->data.store;

@@ -1,4 +1,5 @@
-/* Opens the hub, hires the staff and lets the days pass. */
+/* Generates the demo's sample history: opens the hub's database, hires the staff and simulates the
+ * days one after another. */
 #include "system/demo/history/history.h"
 
 #include <stdarg.h>
@@ -89,14 +90,17 @@ static instant months_before(instant at, int months)
     return instant_of_day(day, 0);
 }
 
-/* The clock is the history's own. Randomness stays the system's, because keys are made of it. */
+/* Sets the history's start and end, and replaces the environment's clock with the simulated one.
+ * Randomness stays the system's, because cryptographic keys are made from it. */
 static bool set_clock(struct history *history, bool is_empty)
 {
     if (!succeeded(history, env_real_init(&history->env), "starting the crypto library")) {
         return false;
     }
     history->end = history->env.wall(history->env.ctx);
-    history->end -= history->end % MINUTE_S; /* Each second would give another history. */
+    /* The end is rounded down to a minute, because each second would otherwise give a different
+     * history. */
+    history->end -= history->end % MINUTE_S;
     history->start = is_empty ? history->end : months_before(history->end, HISTORY_MONTHS);
     history->now = history->start;
     history->dice = (uint64_t)day_of_instant(history->start);
@@ -163,7 +167,8 @@ static void submit_as_operator(struct history *history, enum op_kind kind, const
     succeeded(history, status, op_kind_word(kind));
 }
 
-/* The officer looks after every grid, so that whatever a visitor files can be handled by her. */
+/* Adds a staff member with this role. The community worker (MEMBER_OFFICER) is given every area, so
+ * that she can handle whatever a visitor files. */
 static void hire(struct history *history, enum member_role role)
 {
     static const struct text names[MEMBER_STAFF_ROLES] = {[MEMBER_GREETER] = {"王师傅", "Mr Wang"},
@@ -196,7 +201,8 @@ static void hire(struct history *history, enum member_role role)
 
 /* ---- time ---- */
 
-/* The hub does what has become due: it marks absences, erases envelopes and takes the census. */
+/* Runs the hub's timed jobs that are due: marking absences, erasing expired personal data and
+ * taking the statistical snapshot. */
 static void catch_up(struct history *history)
 {
     instant due_at = 0;
@@ -247,8 +253,8 @@ static void plan_day(struct history *history, struct event *event)
     history_schedule(history, event, plan_day, history->now + DAY_S);
 }
 
-/* The demo's own kiosk enrols next. Without a name it would be "Kiosk 2", with no first in sight.
- */
+/* Names the history's kiosk and the demo's own, which enrols next. Otherwise the demo's kiosk would
+ * be shown as "Kiosk 2", with no first one in sight. */
 static void name_kiosks(struct history *history)
 {
     struct store *store = history->data.store;
@@ -278,8 +284,9 @@ static void live(struct history *history)
         instant midnight = history->now + DAY_S;
         live_until(history, midnight < history->end ? midnight : history->end);
     }
-    /* Staff would be warned about a kiosk that has gone silent, and reports would be called
-     * incomplete if it had not delivered everything first. Its receipts stay valid. */
+    /* The history's kiosk is retired, or staff would be warned that it has gone silent. It first
+     * gets a last contact with the hub, or reports would be called incomplete. Its receipts stay
+     * valid. */
     fleet_contact(history->data.store, history->kiosk.id, history->now);
     submit_as_operator(history, OP_RETIRE,
                        arena_printf(&history->arena, "{\"kiosk\":\"%s\"}", history->kiosk.id));

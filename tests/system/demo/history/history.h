@@ -26,7 +26,7 @@
 #define LENGTH(array) (sizeof(array) / sizeof((array)[0]))
 
 enum {
-    HISTORY_MONTHS = 4, /* whole ones before the current month */
+    HISTORY_MONTHS = 4, /* The number of whole months before the current one. */
     HISTORY_ID_SIZE = 2 * OP_ID_SIZE + 1,
     HISTORY_RIDERS = 90,
     HISTORY_RESIDENTS_MAX = 2000,
@@ -60,14 +60,16 @@ struct history {
     struct env env;
     struct hub_data data;
     struct hub *hub;
-    struct arena arena;                /* lasts as long as the history */
-    const struct catalogue *catalogue; /* in the arena, since the store's does not outlive an op */
+    struct arena arena; /* This arena lasts as long as the history. */
+    /* The published content. It is a copy in `arena`, because the store's catalogue does not
+     * outlive an op. */
+    const struct catalogue *catalogue;
     const struct station *station;
-    enum lang lang; /* of names and typed texts */
+    enum lang lang; /* The language of names and typed texts. */
     instant start, now, end;
     uint64_t dice;
     struct timeline events;
-    struct sender kiosk; /* visitors use it; it is retired at the end */
+    struct sender kiosk; /* The kiosk that the visitors use. It is retired at the end. */
     struct kiosk_keys kiosk_keys;
     struct member staff[MEMBER_STAFF_ROLES];
     struct resident residents[HISTORY_RESIDENTS_MAX];
@@ -78,12 +80,13 @@ struct history {
     size_t volunteers_n;
     size_t loans_n, requests_n;
     json_t *handout;
-    bool has_failed; /* the reason has been printed */
+    bool has_failed; /* Whether an error has occurred. Its reason has already been printed. */
 };
 
-/* ---- the whole (history.c) ---- */
+/* ---- running the history (history.c) ---- */
 
-/* Makes the database at db_path. Returns the handout, or NULL after printing what failed. */
+/* Makes the demo hub's database at db_path. Returns the handout, a JSON object with what the demo's
+ * user can scan, or NULL after printing what failed. */
 json_t *history_make(const char *db_path, const char *content_dir, enum lang lang, bool is_empty);
 /* Reports something that the history had to leave out, and goes on. */
 [[gnu::format(printf, 1, 2)]] void history_warn(const char *format, ...);
@@ -94,8 +97,8 @@ typedef void event_step(struct history *history, struct event *event);
 struct event {
     instant at;
     event_step *step;
-    char id[HISTORY_ID_SIZE];      /* of the ticket or the op that it is about */
-    char session[CONTENT_ID_SIZE]; /* of an activity */
+    char id[HISTORY_ID_SIZE];      /* The id of the ticket or op that the event is about. */
+    char session[CONTENT_ID_SIZE]; /* The session's id, if the event is about an activity. */
     const void *subject;
     const void *detail;
     int n;
@@ -106,9 +109,10 @@ struct event {
 /* Schedules a copy of the event, for now at the earliest. */
 void history_schedule(struct history *history, const struct event *event, event_step *step,
                       instant at);
-/* Lets the hub do what has become due, which otherwise waits for midnight. For an event. */
+/* Runs the hub's timed jobs that are due, which otherwise wait for the simulated midnight. It is
+ * meant to be called from an event. */
 void history_catch_up(struct history *history);
-/* One of the two texts, by the history's language. */
+/* Returns `zh` or `en`, according to the language in which the history is generated. */
 const char *history_say(const struct history *history, const char *zh, const char *en);
 day_number history_today(const struct history *history);
 bool history_is_working_day(const struct history *history, day_number day);
@@ -117,20 +121,22 @@ bool history_is_here(const char *station);
 
 /* ---- chance (chance.c) ---- */
 
-/* From low to high, both included. */
+/* Returns a random integer from `low` to `high`, both included. */
 int chance_between(struct history *history, int low, int high);
 size_t chance_index(struct history *history, size_t n);
 bool chance_percent(struct history *history, int percent);
 #define CHANCE_PICK(history, array) ((array)[chance_index((history), LENGTH(array))])
-/* Moves from `first` at the start of the history to `last` at its end. */
+/* Returns a value that moves from `first` at the start of the history to `last` at its end. */
 int chance_trend(const struct history *history, int first, int last);
-/* How many things happen today if a hundred days see this many. */
+/* Returns a random number of occurrences for today, at an average rate of `per_hundred_days`. */
 int chance_count(struct history *history, int per_hundred_days);
-/* A moment of today between two full hours. */
+/* Returns a random moment of the simulated day between these two full hours. */
 instant chance_today(struct history *history, int from_hour, int to_hour);
-/* A moment of the range in the desk's hours, else by day, else any. */
+/* Returns a random moment in the range: within the desk's hours if possible, or else in the
+ * daytime, or else at any time. */
 instant chance_at_work(struct history *history, instant from, instant until);
-/* The name suits the age. The phone number is 010 0000…; no real local number starts with 0. */
+/* Invents a person whose name suits the age. The phone number is 010 0000…, because no real local
+ * number starts with 0. */
 struct identity chance_person(struct history *history, int age, bool is_woman, const char *surname);
 struct identity chance_adult(struct history *history);
 struct home chance_home(struct history *history, const struct estate *estate, int building);
@@ -139,12 +145,17 @@ struct home chance_home(struct history *history, const struct estate *estate, in
 
 struct act {
     enum op_kind kind;
-    const struct member *by;      /* NULL: a visitor at the kiosk */
-    const char *sealed;           /* the personal part as a JSON object, or NULL */
-    const struct buf *photo;      /* a JPEG that is sealed in its place, or NULL */
-    const unsigned char *contact; /* HASH_SIZE bytes; NULL: one that nobody else has */
+    /* The staff member who acts, or NULL for a visitor at the kiosk. */
+    const struct member *by;
+    /* The op's personal data as a JSON object, which will be encrypted, or NULL. */
+    const char *sealed;
+    const struct buf *photo; /* A JPEG to encrypt instead of `sealed`, or NULL. */
+    /* The key by which ops of the same phone number are matched, of HASH_SIZE bytes. If NULL, a
+     * unique key is used. */
+    const unsigned char *contact;
     int32_t erase_days;
-    bool may_be_refused; /* for example, because an activity is full */
+    /* Whether a refusal is acceptable, for example because an activity is full. */
+    bool may_be_refused;
 };
 
 struct outcome {
@@ -154,16 +165,18 @@ struct outcome {
 };
 
 struct outcome act_submit(struct history *history, struct act act, const char *body);
-/* The format gives the members of the body, with ' in the place of ". */
+/* Submits an op. `format` gives the JSON members of its body, with single quotes in place of double
+ * quotes. */
 [[gnu::format(printf, 3, 4)]] struct outcome act_format(struct history *history, struct act act,
                                                         const char *format, ...);
 #define ACT_STAFF(history, role, op, ...)                                                          \
     act_format((history), (struct act){.kind = (op), .by = &(history)->staff[role]}, __VA_ARGS__)
 #define ACT_VISITOR(history, op, ...) act_format((history), (struct act){.kind = (op)}, __VA_ARGS__)
-/* Returns a text of the content in a form that can stand between two ' of such a format. */
+/* Escapes a text of the content, so that it can go between single quotes in an act_format
+ * format. */
 const char *act_escape(struct history *history, const char *text);
 void act_new_ticket(struct history *history, char out[TICKET_SIZE]);
-/* {"name", "phone"}, to be sealed. */
+/* Returns the JSON object {"name", "phone"}, for the op's encrypted part. */
 const char *act_contact(struct history *history, const char *name, const char *phone);
 
 /* ---- the handout: what the person who tries the demo gets to scan (handout.c) ---- */
@@ -173,13 +186,14 @@ void handout_add_staff(struct history *history, const struct member *member, con
                        const char *pin);
 void handout_add_card(struct history *history, const char *name, const struct code *card);
 void handout_add_item(struct history *history, struct text name, const struct code *code);
-/* For a ticket that was made just now. */
+/* Adds the receipt of a ticket that was made just now to the handout. */
 void handout_add_receipt(struct history *history, struct text title, const char *number,
                          enum ticket_kind kind);
 
 /* ---- subjects ---- */
 
-/* Each is called at the midnight that begins a day. */
+/* Each of these schedules one subject's events for a simulated day, and is called at the midnight
+ * that begins the day. */
 void residents_plan_day(struct history *history);
 void care_plan_day(struct history *history);
 void roster_plan_day(struct history *history);
@@ -191,15 +205,16 @@ void drill_plan_day(struct history *history);
 void walls_plan_day(struct history *history);
 void community_plan_day(struct history *history);
 
-/* The cards and items of the handout, which a demo without history has too. */
+/* Makes the riders' cards and the items that the demo's user can scan. A demo without history has
+ * them too. */
 void riders_hand_out(struct history *history);
 /* Adds a photo to the record of a recent session, if there is one for its series. */
 void record_photos_add(struct history *history, const struct series *series, const char *session);
 /* Closes the event's request, and schedules the calls or the rating that follow. */
 event_step requests_settle;
-/* When the work on the event's request will be finished. */
+/* Returns a time at which the work on the event's request will be finished. */
 instant requests_choose_end(struct history *history, const struct event *event);
-/* False: staff do this work themselves. */
+/* Passes the event's request on to a partner. Returns false if staff do this work themselves. */
 bool jobs_pass_on(struct history *history, struct event *event);
 struct resident *residents_pick(struct history *history, int age_from, int age_to);
 

@@ -1,4 +1,5 @@
-/* Repairs that staff pass on to a partner. Now and then it declines, or has to come twice. */
+/* Simulates repairs that staff pass on to a partner organisation. Now and then the partner
+ * declines, or has to come twice. */
 #include "base/scope.h"
 #include "base/str.h"
 #include "features/jobs/job.h"
@@ -24,7 +25,7 @@ static const char *find_party(const struct history *history, const struct reques
                : nullptr;
 }
 
-/* The steps of this history are entered by staff, as for a party that answers the telephone. */
+/* Staff enter each step of the partner's job, as they do for a partner who reports by telephone. */
 static void enter_step(struct history *history, const struct event *event, enum op_kind kind,
                        const char *note)
 {
@@ -50,7 +51,8 @@ static void schedule_within(struct history *history, const struct event *event, 
 
 static event_step answer;
 
-/* event->n counts the visits that were in vain. */
+/* Staff ask the resident whether the repair worked. event->n counts the partner's unsuccessful
+ * visits. */
 static void ask_resident(struct history *history, struct event *event)
 {
     if (event->n == 0 && event->due_at < history->end - 3 * (instant)DAY_S &&
@@ -89,7 +91,7 @@ bool jobs_pass_on(struct history *history, struct event *event)
 {
     struct job job;
     const char *party = find_party(history, event->detail);
-    /* A route of the content may have passed it on already. */
+    /* A routing rule in the content may have passed the request on already. */
     if (!job_find_current(history->data.store, event->id, &history->arena, &job)) {
         if (party == nullptr) {
             return false;

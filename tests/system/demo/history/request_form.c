@@ -29,7 +29,8 @@ static const char *say(const struct form *form, struct text text)
     ((form)->history->lang == LANG_EN ? arena_printf(&(form)->history->arena, en, __VA_ARGS__)     \
                                       : arena_printf(&(form)->history->arena, zh, __VA_ARGS__))
 
-/* Each of these fills in an answer and returns it in the words that the visitor read. */
+/* Each of the following functions fills in an answer, and returns it in the words that the visitor
+ * read. */
 
 static const char *name_chosen(struct form *form, const struct field *field,
                                struct draft_answer *answer)
@@ -138,7 +139,9 @@ static const char *answer_field(struct form *form, const struct field *field,
     }
 }
 
-/* A kiosk accepts no invented phone number, so it is put into the sealed part afterwards. */
+/* Returns the request's personal data as JSON with the visitor's phone number added, or NULL if it
+ * has none. It is added after the form is filled in, because a kiosk's form accepts no invented
+ * phone number. */
 static const char *with_phone(struct form *form)
 {
     json_auto_t *sealed = json_loads(form->intent.person.json, 0, nullptr);
@@ -150,7 +153,7 @@ static const char *with_phone(struct form *form)
     return arena_strdup(&form->history->arena, text);
 }
 
-/* Ticks the options that the case names. False: the form does not have one of them. */
+/* Ticks the options that the case names. Returns false if the form lacks one of them. */
 static bool choose_options(struct form *form)
 {
     for (const char *at = form->one->answers; *at != '\0'; at += strspn(at, " ")) {
@@ -206,7 +209,8 @@ static bool send(struct form *form, struct event *event)
     return outcome.is_done;
 }
 
-/* The hub gives the number, and the body names a kiosk of the station (features/requests/jot.h). */
+/* Files the filled form as a work order that the manager enters at the hub. The hub assigns the
+ * ticket number, and the op's body names a kiosk of the station (features/requests/jot.h). */
 static bool enter_order(struct form *form, const struct work_order *order, struct event *event)
 {
     struct history *history = form->history;
@@ -229,7 +233,8 @@ static bool enter_order(struct form *form, const struct work_order *order, struc
     return outcome.is_done;
 }
 
-/* Returns a form that the caller frees, or NULL. */
+/* Returns the request form filled in for the case `one` by a random resident, or NULL if that
+ * fails. The caller frees it. */
 static struct form *make_filled(struct history *history, const struct request_kind *kind,
                                 const struct request_case *one)
 {

@@ -1,4 +1,5 @@
-/* Requests from filing to rating. Over the months more come in, and fewer are settled late. */
+/* Generates the demo history's requests, from filing to rating. Over the months more come in, and
+ * fewer are settled late. */
 #include "base/str.h"
 #include "features/matching/content.h"
 #include "system/demo/history/request_form.h"
@@ -40,7 +41,8 @@ static void tell(struct history *history, struct event *event)
     ACT_STAFF(history, event->by, OP_TELL, "'ticket':'%s','note':'told'", event->id);
 }
 
-/* Staff ring the resident as soon as they have an answer for her. */
+/* Schedules the call in which staff tell the resident the outcome of her request, three minutes
+ * from now. */
 static void plan_telling(struct history *history, const struct event *event)
 {
     history_schedule(history, event, tell, history->now + 3 * (instant)MINUTE_S);
@@ -55,7 +57,8 @@ void requests_settle(struct history *history, struct event *event)
                   text_in(case_of(event)->result, history->lang));
     }
     plan_telling(history, event);
-    /* Most residents confirm by themselves. Staff ask the others, and those without a receipt. */
+    /* Most residents confirm and rate the result by themselves. Staff make a follow-up call to the
+     * others, and always for a kind of request that requires one or has no receipt. */
     bool is_asked = kind_of(event)->follow_up_days > 0 || kind_of(event)->visitors == 0 ||
                     chance_percent(history, 25);
     history_schedule(history, event, is_asked ? follow_up : rate,
@@ -79,7 +82,7 @@ instant requests_choose_end(struct history *history, const struct event *event)
     instant left = event->due_at - history->now;
     bool is_late = event->due_at < history->end - 3 * (instant)DAY_S &&
                    chance_percent(history, chance_trend(history, 14, 1));
-    if (left <= 0) { /* a second visit */
+    if (left <= 0) { /* The due time has already passed, as it may on a second visit. */
         return chance_at_work(history, history->now + HOUR_S, history->now + DAY_S);
     }
     instant most = left - left / 8 < DAY_S ? left - left / 8 : DAY_S;
@@ -87,7 +90,7 @@ instant requests_choose_end(struct history *history, const struct event *event)
                    : chance_at_work(history, history->now + most / 5, history->now + most);
 }
 
-/* Now and then a road belongs to another district. */
+/* Staff take the request. Some road requests are instead referred to another district. */
 static void take(struct history *history, struct event *event)
 {
     if (str_equal(case_of(event)->request, "road") && chance_percent(history, 50)) {
@@ -154,7 +157,8 @@ static void file_due_soon(struct history *history, struct event *event)
     }
 }
 
-/* Nobody has told her yet, so that the staff have one person to notify. */
+/* Files the request that the demo's user can rate, and schedules its handling. The resident is not
+ * told the outcome, so that staff have one person to notify. */
 static void file_to_follow_up(struct history *history, struct event *event)
 {
     if (file(history, event)) {
@@ -163,15 +167,16 @@ static void file_to_follow_up(struct history *history, struct event *event)
     }
 }
 
-/* These give the staff's lists "due soon" and "follow up" an entry each. */
+/* Plans two requests, so that the staff's lists "due soon" and "follow up" have an entry each. */
 static void plan_reminders(struct history *history)
 {
-    /* The content's terms for the two kinds of request. */
+    /* These repeat the time limits that the example content gives to request_case_due_soon and
+     * request_case_to_follow_up. */
     constexpr int DUE_AFTER_DAYS = 7;
     constexpr int FOLLOW_UP_AFTER_DAYS = 3;
     day_number today = day_of_instant(history->end);
     int32_t second = second_of_instant(history->end);
-    /* By day, and between 4 and 22 hours from now. */
+    /* The request is due in the daytime, between 4 and 22 hours after the history ends. */
     instant due_at = second < 13 * HOUR_S ? instant_of_day(today, 17 * HOUR_S + 10 * MINUTE_S)
                                           : instant_of_day(today + 1, 10 * HOUR_S + 40 * MINUTE_S);
     history_schedule(history, &(struct event){.detail = &request_case_due_soon}, file_due_soon,
@@ -209,7 +214,8 @@ void requests_plan_day(struct history *history)
     if (!history_is_working_day(history, history_today(history))) {
         rate /= 3;
     }
-    /* In turn, so that no two open requests are the same. */
+    /* The sample requests in request_cases are used in rotation, so that no two open requests are
+     * the same. */
     for (int n = chance_count(history, rate); n > 0; n--) {
         struct event event = {.detail = &request_cases[history->requests_n++ % request_cases_len]};
         history_schedule(history, &event, file_usual, chance_today(history, 9, 16));

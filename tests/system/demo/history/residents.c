@@ -1,4 +1,5 @@
-/* The register: buildings and a sample of their households, which staff keep adding to. */
+/* Generates the demo history's register of residents: buildings and a sample of their households,
+ * which staff keep adding to. */
 #include "base/scope.h"
 #include "base/str.h"
 #include "features/residents/content.h"
@@ -8,7 +9,8 @@
 constexpr int HOUSEHOLDS_A_BUILDING = 4;
 constexpr int FLOORS_WITHOUT_LIFT = 6;
 
-/* In percent: how many of a grid's households are of older people. */
+/* Returns the percentage of households that are of older people, which depends on the area (grid)
+ * of the estate. */
 static int elder_share(const struct estate *estate)
 {
     if (str_equal(estate->grid, HISTORY_SENIORS_GRID)) {
@@ -74,7 +76,8 @@ static void put_details(struct history *history, const struct resident *one, str
     buf_putc(out, '}');
 }
 
-/* `head` is the first member of the household, or NULL if this is the first. */
+/* Enters a resident in the register. `head` is the first member of the resident's household, or
+ * NULL if this is the first. */
 static const struct resident *enter(struct history *history, struct resident one,
                                     const struct resident *head)
 {

@@ -1,4 +1,5 @@
-/* The rest stop: riders' cards and check-ins, loans, and supplies. */
+/* Generates the demo history of the delivery riders' rest stop: their cards and check-ins, loans,
+ * and supplies. */
 #include <ctype.h>
 #include <stdio.h>
 
@@ -12,8 +13,9 @@ constexpr int FIRST_RIDERS = 40;
 constexpr int CARD_KEPT_DAYS = 365;
 constexpr int HANDOUT_ITEMS = 4;
 
-/* The first riders' cards are in the handout. The history leaves these cards and the first item of
- * each kind alone, so that checking in, borrowing and taking supplies work at once. */
+/* The first riders, whose cards the demo's user gets to scan. The history uses neither these cards
+ * nor the first item of each kind, so that the user can check in, borrow and take supplies at
+ * once. */
 static const struct text handout_riders[] = {{"小张", "Zhang"}, {"小赵", "Zhao"}};
 
 static void issue_card(struct history *history, [[maybe_unused]] struct event *event)
@@ -32,7 +34,8 @@ static void issue_card(struct history *history, [[maybe_unused]] struct event *e
     act_format(history, act, "'card':'%s'", id);
 }
 
-/* As `yizhanctl thing` prints it. */
+/* Returns the code on the label of this article's item number `number`, as `yizhanctl thing` prints
+ * it. */
 static struct code item_code(const struct article *article, int number)
 {
     struct code code = {.kind = CODE_THING};
@@ -85,7 +88,8 @@ static void check_in(struct history *history, [[maybe_unused]] struct event *eve
 
 /* ---- loans ---- */
 
-/* event->detail names the item if it has a code, as a member of the body. */
+/* Makes a visitor give a borrowed item back. If the item has a label code, event->detail has that
+ * as a JSON member for the op's body. */
 static void give_back(struct history *history, struct event *event)
 {
     const struct lendable *lendable = event->subject;
@@ -118,7 +122,8 @@ static void lend(struct history *history, struct event *event)
     }
 }
 
-/* Items go out in turn, at a pace at which each is back before its next turn. */
+/* Plans today's loans. Items are lent in rotation, slowly enough that each is back before it is
+ * lent again. */
 static void plan_loans(struct history *history, const struct lendable *lendable, bool is_raining)
 {
     day_number today = history_today(history);
@@ -149,7 +154,8 @@ static void take_supply(struct history *history, struct event *event)
                supply->article.group, supply->terms.each);
 }
 
-/* Half of the stock would last for the longest history. */
+/* Plans today's handouts of a supply, at a rate that uses at most half of the stock over the
+ * longest history. */
 static void plan_supply(struct history *history, const struct supply *supply)
 {
     int per_hundred_days =

@@ -1,4 +1,5 @@
-/* The people who hold posts in grids and buildings, their training and their routines. */
+/* Generates the demo history's people who hold posts in areas and buildings, with their training
+ * and their routine tasks. */
 #include "base/str.h"
 #include "features/roster/card.h"
 #include "features/roster/content.h"
@@ -21,7 +22,8 @@ static void train(struct history *history, struct event *event)
     }
 }
 
-/* event->detail says where the post is, as members of the body. */
+/* Appoints a person to a post. event->detail says where the post is, as JSON members of the op's
+ * body. */
 static void appoint(struct history *history, struct event *event)
 {
     const struct roster *roster = roster_of(history);
@@ -54,7 +56,8 @@ static void appoint(struct history *history, struct event *event)
         chance_at_work(history, history->now + DAY_S, history->now + 14 * (instant)DAY_S));
 }
 
-/* Employees are there from the first day. Many volunteers join in the months after it. */
+/* Schedules the appointment of a person to the post. Employees are appointed on the first day, and
+ * many volunteers in the months after it. */
 static void plan_post(struct history *history, const struct roster_term *post, const char *place)
 {
     bool is_later =
@@ -126,7 +129,9 @@ static void do_routine(struct history *history, struct event *event)
 
 static bool is_due_today(const struct history *history, const struct roster_term *routine)
 {
-    constexpr int DAILY_ONES_FOR_DAYS = 35; /* the routines' calendar shows no more */
+    /* Records of daily routine tasks are generated only for this many days before the history ends,
+     * because the calendar that shows them goes back no further. */
+    constexpr int DAILY_ONES_FOR_DAYS = 35;
     day_number today = history_today(history);
     struct date date = date_of_day(today);
     bool is_working_day = history_is_working_day(history, today);

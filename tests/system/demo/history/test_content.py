@@ -8,7 +8,7 @@ from datetime import date
 
 import yaml
 
-import sample  # It knows where the modules below are.
+import sample  # Importing `sample` puts the modules below on the search path.
 import content
 import ending
 import errands
@@ -16,7 +16,7 @@ from stage import StageTest
 
 
 def read(path):
-    """Every value as a string, so that dates and times compare as they are written."""
+    """Loads every value as a string, so that dates and times compare as they are written."""
     return yaml.load(path.read_text(encoding="utf-8"), yaml.CBaseLoader)
 
 
@@ -31,7 +31,7 @@ class ContentTest(StageTest):
         self.target = pathlib.Path(self.stage.folder, "content")
 
     def write(self, day):
-        """Returns what it printed."""
+        """Writes the content for that day, and returns what was printed to stderr meanwhile."""
         with contextlib.redirect_stderr(io.StringIO()) as printed:
             content.write_current(self.source, self.target, day)
         return printed.getvalue()

@@ -4,7 +4,7 @@ import datetime
 import pathlib
 import re
 
-import sample  # It knows where the modules below are.
+import sample  # Importing `sample` puts the modules below on the search path.
 import content
 import ending
 from clocks import BEIJING
@@ -26,7 +26,8 @@ class EveryMonthTest(StageTest):
         self.stage.clocks.set(datetime.datetime.combine(month, datetime.time(), BEIJING))
         said = self.stage.ctl("check", str(folder), check=False)
         self.assertEqual(said.returncode, 0, said.stdout + said.stderr)
-        # The source, too, has warnings about its phone numbers and its badges.
+        # Warnings about these three files are expected: kiosk-config itself gets them too, about
+        # its phone numbers and its badges.
         warned = set(re.findall(r"([\w-]+)\.yaml:\d+", said.stdout + said.stderr))
         self.assertEqual(warned, {"duties", "staff", "station"}, said.stdout + said.stderr)
         self.stage.clocks.set(datetime.datetime.combine(days[-1], datetime.time(23), BEIJING))

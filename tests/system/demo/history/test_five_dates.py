@@ -4,7 +4,7 @@ import datetime
 import re
 import types
 
-import sample  # It knows where the modules below are.
+import sample  # Importing `sample` puts the modules below on the search path.
 import ending
 from clocks import BEIJING
 from members import MemberTest
@@ -37,7 +37,8 @@ class DemoAtDate:
         for table, least in (("report_loan", 200), ("resident", 700), ("care_entry", 500),
                              ("posting", 20), ("recap", 200), ("census", 4)):
             self.assertGreaterEqual(self.count(table), least, table)
-        # The case's own answers arrive, and not just the form's first options.
+        # Requests have the answers that their sample case names, and not just the form's first
+        # options.
         self.assertGreater(self.count("op", "kind = 'file' AND body LIKE '%\"what\":\"tap\"%'"), 0)
         months = [row["n"] for row in self.hub.rows(
             "SELECT count(*) AS n FROM report_op WHERE kind = 'present'"
@@ -47,7 +48,7 @@ class DemoAtDate:
     def check_booking(self, kiosk):
         before = self.count("report_booking")
         kiosk.tap("menu.book")
-        # The next activity after today for which a phone number is optional.
+        # Books the first activity after today for which a phone number is optional.
         for day in [day for day in kiosk.tree().ids("day.") if day != "day.0"]:
             for session in kiosk.tap(day).ids("session."):
                 can_be_booked = kiosk.tap(session).has("session.book")
@@ -96,7 +97,8 @@ class DemoAtDate:
         self.assertEqual(self.sign_in(kiosk, officer["badge"], officer["pin"]).screen, "desk")
 
     def check_next_month(self):
-        """A demo that is started again later loads newer content, and no booking is affected."""
+        """Checks that a demo that is started again a month later loads newer content, and that this
+        changes no booking."""
         self.hub.stop()
         self.assertEqual(self.hub.ctl("rebuild", check=False).returncode, 0)
         self.stage.clocks.pass_s(datetime.timedelta(days=31).total_seconds())

@@ -3,7 +3,7 @@
 import json
 import os
 
-import sample  # It knows where the modules below are.
+import sample  # Importing `sample` puts the modules below on the search path.
 import ending
 from members import MemberTest
 

@@ -1,4 +1,5 @@
-/* Wishes, small works and topics on the walls. The latest of each are still under way. */
+/* Generates the demo history's entries on the public boards (walls): wishes, small works and topics
+ * for discussion. The latest of each are still under way. */
 #include "base/str.h"
 #include "features/wall/content.h"
 #include "features/wall/posting.h"
@@ -7,7 +8,9 @@
 struct posting_case {
     const char *wall, *zh, *en;
     int days_ago;
-    int steps_taken; /* after the first, which posting it takes */
+    /* How many progress steps the entry reaches after the first, which it has as soon as it is
+     * posted. */
+    int steps_taken;
 };
 
 static const struct posting_case cases[] = {
@@ -79,7 +82,9 @@ static void post(struct history *history, struct event *event)
     }
     for (event->n = 1; event->n <= one->steps_taken && (size_t)event->n < wall->steps_len;
          event->n++) {
-        /* Only a neighbour's request can claim a wish; these were met without one. */
+        /* An entry on a board of wishes (WALL_CLAIM) skips straight to its last progress step. The
+         * steps between need a neighbour's offer to fulfil it, and these wishes were met without
+         * one. */
         instant from = history->now + event->n * 8 * (instant)DAY_S;
         if (wall->manner != WALL_CLAIM || (size_t)event->n + 1 == wall->steps_len) {
             history_schedule(history, event, take_step,
