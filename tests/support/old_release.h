@@ -1,5 +1,5 @@
-/* Makes today's sync client report the level of an older release (core/fleet/level.h), and send
- * only that release's ops. Rules and screens remain today's. */
+/* Makes today's sync client report the level of an older release (core/fleet/level.h), and asserts
+ * that it sends only ops which that release knows. Rules and screens remain today's. */
 #ifndef SUPPORT_OLD_RELEASE_H
 #define SUPPORT_OLD_RELEASE_H
 

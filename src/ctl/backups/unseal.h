@@ -10,7 +10,8 @@
 /* The settings and result of decrypting a backup. The caller sets all members but `parts`. */
 struct unsealing {
     const struct hub_place *place;
-    /* the keys that the recovery code has unlocked, which are tried before those of `place` */
+    /* the keys that the recovery code has unlocked; if they include the hub's keys, the key file of
+     * `place` is not read */
     const struct sealed *sealed;
     /* the start of the file names for journal parts; with NULL, parts are skipped */
     const char *parts_prefix;

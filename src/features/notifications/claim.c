@@ -336,8 +336,10 @@ static bool pass_on(struct claim *claim, const struct row *row, const struct pho
     return false;
 }
 
-/* Returns whether the rate limits for the recipient's phone let this message go now. If it has to
- * wait long, the features' hooks are told, so that they can alert somebody else. */
+/* Returns whether the rate limits for the recipient's phone let this message go now. If not, the
+ * message is moved to another provider, postponed, or failed if it would expire first. A duplicate
+ * of a message to the same phone is withdrawn. The features' `notified` hooks are told of a long
+ * wait, so that they can alert somebody else. */
 static bool has_turn(struct claim *claim, const struct channel *channel, struct row *row)
 {
     if (row->message.way == MESSAGING_POST) {

@@ -25,8 +25,9 @@ enum leftover_reason { LEFTOVER_REASON_LIST(X) };
  * replaces an earlier leftover about the same value. */
 void leftover_add(json_t *leftovers, const json_t *copy, const struct edit *edit,
                   enum leftover_reason reason);
-/* Records a leftover for each `undone` edit of a regular menu that a seasonal menu has copied,
- * unless that season is over. */
+/* When a change to a regular menu is reverted, a seasonal menu may still hold the changed value.
+ * Records a leftover (a change still to be made) for each such value, unless the season is over.
+ * `undone` holds the edits that did the reverting, and `copy` is the whole content after them. */
 void leftover_add_copies(json_t *leftovers, const json_t *copy, const json_t *undone,
                          day_number today);
 enum leftover_reason leftover_read_reason(const json_t *leftovers, size_t i);

@@ -46,8 +46,8 @@ const struct taken_pictures *notice_pictures_find_taken(struct store *store, con
 /* Whether the picture was taken down, and only other stations' notices had it. The staff of
  * `station` must not get it then. "" stands for the staff of all stations. */
 bool notice_pictures_is_withheld(struct store *store, const char *station, const char *hash);
-/* Erases the pictures that were taken off this notice, and returns how many. Call it within a
- * batch. */
+/* Erases the pictures that were taken off this notice, and returns how many. Call it inside a
+ * transaction, between store_begin and store_commit. */
 size_t notice_pictures_erase(struct store *store, const char *station, const char *notice);
 
 #endif

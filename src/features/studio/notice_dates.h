@@ -5,8 +5,8 @@
 #include "features/studio/state.h"
 
 /* Returns the draft's notice if the draft holds nothing else and has no publication dates of its
- * own, or else NULL. The first and last day chosen on the review page then become the notice's own
- * dates. */
+ * own. The first and last day chosen on the review page then become the notice's own dates. Returns
+ * NULL otherwise, and also for a notice that has the key `sessions` or `closure`. */
 const json_t *notice_dates_find_only(const struct studio *studio);
 /* Moves the first day of each new, reworded or reposted notice in `after` forward to the draft's
  * publication day, because visitors read the first day as the day of posting. A notice that stays

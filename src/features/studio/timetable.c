@@ -108,8 +108,8 @@ void timetable_put_question(struct maker *maker)
     }
 }
 
-/* Returns the day of `value`, which is a date or a session's id, if it lies outside the
- * publication's period. Otherwise returns 0. */
+/* Returns the day of `value`, which is a date or a session's id, if that day is today or later and
+ * lies outside the period for which the draft will be published. Otherwise returns 0. */
 static day_number find_missed(const struct studio *studio, const json_t *value)
 {
     struct session_ref ref;

@@ -5,7 +5,9 @@
 
 #include "kiosk/layout/chrome.h"
 
-/* Sets visit.draft_crisis after an event. The check runs only if the text has changed. */
+/* Looks for signs of a crisis in what the visitor has typed or spoken into the current form, and
+ * stores the result in visit.draft_crisis. The kiosk calls it after handling each `struct event`,
+ * such as a touch, but the search is repeated only if the form's answers have changed. */
 void form_help_follow(struct app *app);
 /* Adds the emergency phone numbers to the column, if the form's text suggests a crisis. */
 void form_help_put(struct column *column);

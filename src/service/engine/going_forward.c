@@ -26,9 +26,9 @@
 
 /* the newest release that has started on this database */
 #define META_NEWEST "newest_release"
-#define META_NEWEST_AT "newest_release_at" /* when the newest release took over from another one   \
-                                            */
-#define META_CHECKED "checked_restore"     /* the time of the last restore that was checked */
+/* the time at which the newest release took over from another one */
+#define META_NEWEST_AT "newest_release_at"
+#define META_CHECKED "checked_restore" /* the time of the last restore that was checked */
 /* the time from which a pending repair must start, or 0 */
 #define META_PENDING "mend_since"
 #define META_RUNNING "mend_running" /* 1 while a repair attempt is running */

@@ -34,7 +34,7 @@ struct outside_source {
  * outside_fini. */
 struct outside_op {
     enum op_kind kind;
-    struct jot jot; /* `ticket` is the new ticket, or "" if the op makes none */
+    struct jot jot; /* the op to store; `jot.ticket` is the ticket it makes, or "" */
     /* whether the token of an action on a ticket is genuine; the caller has checked it */
     enum token_proof proof;
     bool is_authorised; /* The caller has checked the rights, so no rule asks for an account. */

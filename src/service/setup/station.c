@@ -173,7 +173,9 @@ struct builder {
     struct station_kinds kinds;
     const struct station_kind *kind;
     struct installer installer;
-    /* The names of all shipped examples that the installed programmes list. */
+    /* The names, such as "requests/ID", of the example content objects that come with the product
+     * and belong to the programmes installed so far. The station declines shared request forms for
+     * visitors that are not named here. */
     struct node *taken;
     /* The setup questions of each chosen programme that was installed. */
     struct questions *questions;

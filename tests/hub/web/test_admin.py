@@ -11,7 +11,7 @@ import unittest
 
 from pages import Clerk, PageTest
 
-import stage  # Importing `pages` has put this module's folder on the search path.
+import stage
 from escpos import read_codes
 from paths import ROOT
 

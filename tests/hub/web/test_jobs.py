@@ -12,7 +12,7 @@ import threading
 from pages import PageTest
 from hub.web.test_officer import make_photo
 
-import ending  # Importing `pages` has put these modules on the search path.
+import ending
 from stage import CONTENT, PATIENCE_S, wait_until
 
 PC, PHONE = (1366, 768), (390, 844)

@@ -9,7 +9,7 @@ import shutil
 from pages import Form, PageTest
 from hub.web.test_drafts import Tab
 
-import ending  # Importing `pages` has put these modules on the search path.
+import ending
 from stage import ROOT
 
 FLOOD = {"f.a.place.at": "estate/fangji", "f.a.place.building": "3", "f.a.depth": "knee"}

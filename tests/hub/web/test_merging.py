@@ -3,7 +3,7 @@ can follow its progress."""
 
 from pages import PageTest
 
-import ending  # Importing `pages` has put these modules on the search path.
+import ending
 
 
 class MergingTest(PageTest):

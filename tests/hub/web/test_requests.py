@@ -8,7 +8,7 @@ import zipfile
 
 from pages import Clerk, Form, PageTest
 
-import ending  # Importing `pages` has put these modules on the search path.
+import ending
 from stage import PATIENCE_S
 
 MARKUP = "<img src=x onerror='window.bad=1'><script>window.bad=1</script>\"&amp;"

@@ -9,7 +9,7 @@ import unittest
 
 from pages import PageTest
 
-import stage  # Importing `pages` has put this module's folder on the search path.
+import stage
 from escpos import read_codes
 
 import stations

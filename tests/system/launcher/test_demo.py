@@ -14,7 +14,7 @@ import urllib.request
 from checkout import PATIENCE_S, ROOT
 from running_demo import RunningDemoTest
 
-import ending  # Importing running_demo has put these modules on the search path.
+import ending
 from paths import BIN
 from stage import Display
 

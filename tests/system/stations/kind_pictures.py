@@ -9,7 +9,6 @@ import unittest
 
 import stations
 
-# Importing `stations` has put this module's folder on the search path.
 from stage import PATIENCE_S, ROOT, StageTest
 
 FOLDER = pathlib.Path(ROOT, "src/hub/web/setup")

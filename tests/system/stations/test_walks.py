@@ -15,7 +15,7 @@ import unittest
 
 import stations
 
-from clocks import BEIJING  # Importing `stations` has put these modules' folder on the search path.
+from clocks import BEIJING
 from stage import BIN, ROOT, StageTest
 
 PAGES_MAX = 400

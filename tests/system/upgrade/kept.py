@@ -44,8 +44,9 @@ def copy_database():
 
 
 class KeptTest(MemberTest):
-    # The messaging channels recorded by all releases point to the same local address. A test that
-    # listens there holds this file lock exclusively, so that it gets no other hub's messages.
+    # In the data recorded from every earlier release, the messaging channels send to the same local
+    # port. Tests share a file lock by default. A subclass that listens on that port must set this
+    # to LOCK_EX, so that it runs alone and gets no messages from other tests' hubs.
     channels_lock = fcntl.LOCK_SH
     # If the recording says when its data ended, the test's clock starts a minute after that.
     if "ended_at" in FACTS:

@@ -7,7 +7,7 @@ import re
 
 from kept import FACTS, KeptTest
 
-import ending  # Importing `kept` has put these modules on the search path.
+import ending
 from plain_client import Client
 from stage import wait_until
 from system.upgrade.users import HUB_OPTIONS, expect, sign_in, submit, text

@@ -6,7 +6,7 @@ import subprocess
 
 from kept import KeptTest
 
-import ending  # Importing `kept` has put these modules on the search path.
+import ending
 from pages import Clerk, PageTest
 from stage import BIN, ROOT, wait_until
 from system.upgrade.updating import Manager

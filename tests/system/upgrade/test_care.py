@@ -13,7 +13,7 @@ import re
 
 from kept import KEPT, KeptTest
 
-import ending  # Importing `kept` has put these modules on the search path.
+import ending
 from system.upgrade.users import expect, sign_in, submit, text
 
 RECORDED = pathlib.Path(__file__).with_name("care.json")

@@ -4,7 +4,7 @@ make_980583e1.py describes the data."""
 
 from kept import FACTS, KeptTest
 
-import ending  # Importing `kept` has put these modules on the search path.
+import ending
 from ledger_forms import fill
 from system.upgrade.users import expect, sign_in, submit
 

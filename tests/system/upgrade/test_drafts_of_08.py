@@ -7,7 +7,7 @@ import json
 
 from kept import FACTS, KeptTest
 
-import ending  # Importing `kept` has put these modules on the search path.
+import ending
 from stage import wait_until
 from system.upgrade.updating import Manager, read_content
 from system.upgrade.users import expect, publish, submit

@@ -9,7 +9,7 @@ import unittest
 
 from kept import FACTS, IS_ON_POSTGRES, KEPT, KeptTest
 
-import database  # Importing `kept` has put these modules on the search path.
+import database
 import ending
 from pages import Form
 from sealed import find_in_clear

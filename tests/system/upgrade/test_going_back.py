@@ -15,7 +15,7 @@ from unittest import mock
 
 from kept import FACTS, IS_ON_POSTGRES, KeptTest
 
-import database  # Importing `kept` has put these modules on the search path.
+import database
 import ending
 import stage
 from plain_client import Client

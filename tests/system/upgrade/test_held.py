@@ -12,7 +12,7 @@ import urllib.error
 
 from kept import FACTS, HAS_PLAIN_TEXTS, KeptTest
 
-import ending  # Importing `kept` has put these modules on the search path.
+import ending
 from messaging_server import sign_webhook
 from plain_client import Client
 from stage import PATIENCE_S, wait_until

@@ -6,7 +6,7 @@ import re
 
 from kept import FACTS, KeptTest
 
-import ending  # Importing `kept` has put these modules on the search path.
+import ending
 import stations
 from clocks import BEIJING
 from system.upgrade.updating import Manager, read_content

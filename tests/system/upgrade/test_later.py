@@ -7,7 +7,7 @@ import unittest
 from kept import FACTS, IS_ON_POSTGRES, KeptTest
 from test_held import HeldTest
 
-import ending  # Importing `kept` has put these modules on the search path.
+import ending
 from plain_client import Client
 from system.upgrade.users import call_api, expect, sign_in, submit, text
 

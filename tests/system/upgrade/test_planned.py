@@ -6,7 +6,7 @@ import re
 
 from kept import FACTS, KeptTest
 
-import ending  # Importing `kept` has put these modules on the search path.
+import ending
 from stage import wait_until
 from system.upgrade.updating import Manager, read_content
 from system.upgrade.users import call_api, expect, sign_in, submit, text

@@ -8,7 +8,7 @@ import pathlib
 
 from kept import KeptTest
 
-import ending  # Importing `kept` has put these modules on the search path.
+import ending
 from stage import wait_until
 
 CONTENT = "SELECT kind, id, body FROM content ORDER BY kind, id"

@@ -9,7 +9,7 @@ import unittest
 
 from kept import FACTS, IS_ON_POSTGRES, KEPT, KeptTest
 
-import ending  # Importing `kept` has put these modules on the search path.
+import ending
 from plain_client import Client
 from system.upgrade.users import HUB_OPTIONS, expect, sign_in, text
 

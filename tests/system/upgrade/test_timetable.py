@@ -9,7 +9,7 @@ import shutil
 
 from kept import KeptTest
 
-import ending  # Importing `kept` has put these modules on the search path.
+import ending
 
 BOOKINGS = ("SELECT ticket, session, starts_at, ends_at, seats, state FROM booking"
             " WHERE starts_at < ? ORDER BY ticket")

@@ -6,7 +6,7 @@ import re
 
 from kept import KeptTest
 
-import ending  # Importing `kept` has put these modules on the search path.
+import ending
 from pages import Clerk, PageTest
 from system.upgrade.updating import FORM, Manager, read_content
 from system.upgrade.users import expect, sign_in, text

@@ -7,7 +7,7 @@ import re
 
 from kept import FACTS, KeptTest
 
-import ending  # Importing `kept` has put these modules on the search path.
+import ending
 from system.upgrade.updating import Manager, read_content
 from system.upgrade.users import expect, text
 

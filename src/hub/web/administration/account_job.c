@@ -81,8 +81,9 @@ static void store_account(struct counter_job *job, struct store *store)
         admin->refusal = ADMIN_CHANGED_MEANWHILE;
         return;
     }
-    /* Copy only the new badge into the account as it is now stored, because the account's other
-     * fields may have changed meanwhile. */
+    /* The version check above does not cover the account's name, role or station, which may have
+     * changed meanwhile. So copy only the badge and its keys into the account as it is now
+     * stored. */
     if (is_known && admin->action != ACCOUNT_CHANGE) {
         account_copy_badge(&now, &job->member);
         job->member = now;

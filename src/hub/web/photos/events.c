@@ -158,8 +158,9 @@ static void finish(struct counter_job *job, bool is_stored, struct arena *arena,
                                           is_accepted ? "" : "?photo=unsaved"));
 }
 
-/* Sets the job's op id. For a form that was queued offline, the id is derived from the form's
- * ordinary fields. */
+/* Gives the job the id of the op that will add the photos, and signs it. If the browser queued the
+ * form while offline, the id comes from the form's text field `entry` and the staff member, so
+ * sending the form again makes no second op (hub/web/outbox.h). */
 static enum counter_next name_job(struct turn *turn)
 {
     signed_whole(turn, OP_RECAP, "{\"photo\":true}");

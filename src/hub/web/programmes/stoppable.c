@@ -76,8 +76,9 @@ static json_t *gather_guarded(const struct programme_page *page)
     return ids;
 }
 
-/* Sets `stops[at]`, and the flags of the other programmes that would stop with that one because
- * they need its first object. */
+/* Sets `stops[at]` for the programme at that index, and likewise for every programme that would
+ * stop with it. A programme stops too if it can be stopped and includes a stopping programme's main
+ * content object, which is `objects[0]` and gives that programme its name. */
 static void mark_stopping(const struct programme_page *page, size_t at, bool *stops)
 {
     const struct installed *all = page->list.all;

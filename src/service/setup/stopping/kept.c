@@ -35,8 +35,9 @@ static bool has_tiles(const char *name)
 
 /* ---- putting back ---- */
 
-/* Returns whether a saved entry must be put back into the list. Its id alone does not tell, because
- * staff may have given that id to a new tile. */
+/* Returns whether a saved entry is missing from the list and must be put back. Staff may have given
+ * a saved tile's id to a different tile. The saved tile is then still needed, and this function
+ * appends "-2" to its id until the id is unused. */
 static bool needs_entry(const json_t *list, json_t *entry, bool is_tile)
 {
     if (json_word(entry, "id")[0] == '\0') {
@@ -223,8 +224,9 @@ static void compare(const struct comparison *comparison, const json_t *full, con
         {
             compare_at(comparison, key, value, json_object_get(left, key));
         }
-        /* A changed value of a home screen is not saved, so a tile that had to shrink stays small.
-         */
+        /* The next branch saves a value that was changed, so that restarting the programme can
+         * restore it. It skips home screens: a large tile that was put back at the normal size for
+         * lack of room keeps that size. */
     } else if (!has_tiles(comparison->name)) {
         json_object_set(add_piece(comparison, full), "instead", (json_t *)left);
     }

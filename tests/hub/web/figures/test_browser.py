@@ -11,7 +11,7 @@ import sys
 
 from pages import TESTS, Clerk, PageTest
 
-import ending  # Importing `pages` has put these modules on the search path.
+import ending
 from clocks import BEIJING
 from stage import BIN, ROOT, Hub, wait_until
 
