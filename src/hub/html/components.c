@@ -106,6 +106,12 @@ void html_fact_markup(struct html *html, const char *label, struct markup value)
     }
 }
 
+void html_bare_fact(struct html *html, const char *label, struct markup icon, struct markup value)
+{
+    html_write(html, "<dt class=\"unseen\">%s</dt><dd class=\"bare\">%s<span>%s</span></dd>", label,
+               icon, value);
+}
+
 void html_fact(struct html *html, const char *label, const char *value)
 {
     html_fact_markup(html, label, html_format(html, "%s", value));

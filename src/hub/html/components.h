@@ -45,6 +45,8 @@ void html_notice_box(struct html *html, struct web_notice notice);
 /* One entry of a <dl>. Nothing is written if the value is NULL or empty. */
 void html_fact(struct html *html, const char *label, const char *value);
 void html_fact_markup(struct html *html, const char *label, struct markup value);
+/* Writes such an entry with an invisible label, which only a screen reader says. */
+void html_bare_fact(struct html *html, const char *label, struct markup icon, struct markup value);
 
 /* A card on a page. The caller writes its body between the calls that begin and end it. */
 struct web_card {

@@ -150,9 +150,7 @@ static void put_facts(struct station_visit *page, const struct description_line 
         value =
             html_format(html, "%s%s", value, html_some(html, "<br><small>%s</small>", line->note));
         if (description_line_is_in(line, bare)) {
-            html_write(html,
-                       "<dt class=\"unseen\">%s</dt><dd class=\"bare\">%s<span>%s</span></dd>",
-                       line->label, icon, value);
+            html_bare_fact(html, line->label, icon, value);
         } else {
             html_fact_markup(html, line->label, html_format(html, "%s%s", icon, value));
         }

@@ -109,14 +109,16 @@ static const struct page *find_list(const struct station_visit *page, enum page_
 static struct station_row make_facilities_row(const struct station_visit *page)
 {
     const struct page *list = find_list(page, PAGE_LIST_AMENITIES);
-    enum lang lang = page->visit.html.lang;
     if (list == nullptr) {
         return (struct station_row){};
     }
+    const struct describer by = station_make_describer(page);
+    const struct description_line entry =
+        describe_offer_entry(&by, &(struct offer_news){}, CONTENT_PAGE, list->id);
     return (struct station_row){.path = find_guide(page, list),
                                 .icon = list->icon,
-                                .title = text_in(list->name, lang),
-                                .line = text_in(list->line, lang)};
+                                .title = entry.label,
+                                .line = entry.value};
 }
 
 static void put_tile(struct station_visit *page, const char *tint, struct station_row tile)

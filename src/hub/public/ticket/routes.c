@@ -354,6 +354,14 @@ static bool is_scan(const struct route_call *call)
     return is;
 }
 
+/* Whether a staff phone has scanned a booking's slip. The scan is then redirected to the staff page
+ * that checks the holder in, which verifies the login. */
+static bool is_scanned_by_staff(const struct public_visit *visit, const struct ticket_work *work)
+{
+    return !visit->is_post && work->ticket.access == ACCESS_CODE && !work->ticket.view.is_request &&
+           is_scan(visit->call) && staff_phone_is_marked(visit->origin.cookies);
+}
+
 static enum route_next read_ticket(struct public_visit *visit)
 {
     size_t mark_len = strlen(PUBLIC_TICKET_ENGLISH);
@@ -398,10 +406,7 @@ static enum route_next read_ticket(struct public_visit *visit)
         public_count_guess(visit);
         return ticket_write_unknown(visit);
     }
-    /* Redirect a scan by a staff phone to the staff page that checks the holder in. That page
-     * verifies the login. */
-    if (!visit->is_post && access == ACCESS_CODE && !work->ticket.view.is_request &&
-        is_scan(visit->call) && staff_phone_is_marked(visit->origin.cookies)) {
+    if (is_scanned_by_staff(visit, work)) {
         return public_redirect(visit,
                                arena_printf(visit->html.arena, COUNTER_ROOT STAFF_PHONE_SCAN "%s",
                                             ticket_path(work, "") + strlen("/T/")));
