@@ -33,6 +33,7 @@ struct picture_cache {
     void *wake_ctx;
     uint64_t list;
     enum picture_need need;
+    bool is_paused; /* The thread begins no picture. The mutex protects this too. */
 };
 
 static size_t count_bytes(struct picture_fit fit)
@@ -84,7 +85,7 @@ static void *run(void *ctx)
     struct picture_cache *cache = ctx;
     thread_lock(&cache->thread);
     while (!cache->thread.is_stopping) {
-        struct cached *one = find_next_to_decode(cache);
+        struct cached *one = cache->is_paused ? nullptr : find_next_to_decode(cache);
         if (one == nullptr) {
             thread_sleep(&cache->thread);
             continue;
@@ -181,6 +182,16 @@ void picture_cache_set_wake(struct picture_cache *cache, void (*wake)(void *ctx)
     thread_unlock(&cache->thread);
 }
 
+void picture_cache_pause(struct picture_cache *cache, bool is_paused)
+{
+    thread_lock(&cache->thread);
+    cache->is_paused = is_paused;
+    if (!is_paused && find_next_to_decode(cache) != nullptr) {
+        thread_wake(&cache->thread);
+    }
+    thread_unlock(&cache->thread);
+}
+
 void picture_cache_begin(struct picture_cache *cache, enum picture_need need)
 {
     cache->list++;
@@ -242,6 +253,13 @@ void picture_cache_order(struct picture_cache *cache, const struct picture_order
         }
         *end = one;
     }
+    thread_unlock(&cache->thread);
+}
+
+void picture_cache_trim(struct picture_cache *cache)
+{
+    thread_lock(&cache->thread);
+    (void)make_room(cache, PICTURE_CACHE_BYTES / 4);
     thread_unlock(&cache->thread);
 }
 

@@ -35,6 +35,9 @@ void picture_cache_destroy(struct picture_cache *cache);
 /* The cache's thread calls `wake` whenever it has finished a picture that the window waits for. */
 void picture_cache_set_wake(struct picture_cache *cache, void (*wake)(void *ctx), void *ctx);
 
+/* While the cache is paused, its thread begins no further picture. */
+void picture_cache_pause(struct picture_cache *cache, bool is_paused);
+
 /* Begins the requests for the pictures of one display list. These pictures never evict each
  * other. */
 void picture_cache_begin(struct picture_cache *cache, enum picture_need need);
@@ -45,6 +48,8 @@ bool picture_cache_find(struct picture_cache *cache, uint64_t key, const struct 
 /* Asks for a picture to be decoded. It does nothing if the cache has no room. */
 void picture_cache_order(struct picture_cache *cache, const struct picture_order *order);
 
+/* Drops the pictures that were used longest ago, until a quarter of the cache is empty. */
+void picture_cache_trim(struct picture_cache *cache);
 void picture_cache_forget_black(struct picture_cache *cache);
 void picture_cache_clear(struct picture_cache *cache);
 /* Returns the memory in use, including the room reserved for pictures that are not decoded yet. */

@@ -180,8 +180,8 @@ enum status render_prepare(struct render *render, struct SDL_Window *window,
     return OK;
 }
 
-enum status render_show(struct render *render, struct SDL_Window *window,
-                        const struct draw_list *list)
+static enum status paint_and_present(struct render *render, struct SDL_Window *window,
+                                     const struct draw_list *list)
 {
     struct box rects[DAMAGE_MAX_RECTS];
     SDL_Rect areas[DAMAGE_MAX_RECTS];
@@ -211,10 +211,21 @@ enum status render_show(struct render *render, struct SDL_Window *window,
     return OK;
 }
 
+enum status render_show(struct render *render, struct SDL_Window *window,
+                        const struct draw_list *list)
+{
+    /* Decoding would take a processor from the painting and from the display server. */
+    picture_cache_pause(render->painter.pictures.cache, true);
+    enum status status = paint_and_present(render, window, list);
+    picture_cache_pause(render->painter.pictures.cache, false);
+    return status;
+}
+
 void render_trim(struct render *render)
 {
     fonts_trim(render->painter.fonts);
     icons_trim(render->painter.icons);
+    picture_cache_trim(render->painter.pictures.cache);
 }
 
 void render_expose(struct render *render)

@@ -122,6 +122,11 @@ static void test_the_limit(struct bench *bench)
     CHECK_INT(bench->reads, reads);
     paint(bench, (struct box){0, 0, W, H}, (struct draw_art){.hash = "here"});
     CHECK_INT(bench->reads, reads + 1);
+    CHECK(render_stats(bench->render).picture_bytes > PICTURE_CACHE_BYTES / 4 * 3);
+    render_trim(bench->render);
+    CHECK(render_stats(bench->render).picture_bytes <= PICTURE_CACHE_BYTES / 4 * 3);
+    paint(bench, (struct box){0, 0, W, H}, (struct draw_art){.hash = "here"});
+    CHECK_INT(bench->reads, reads + 1);
     /* At the size of a 4K screen, this one picture is larger than the whole cache. */
     paint(bench, (struct box){-1000, 0, 3840, 1280}, (struct draw_art){.hash = "here"});
     CHECK(render_stats(bench->render).picture_bytes <= PICTURE_CACHE_BYTES);
