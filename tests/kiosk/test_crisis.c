@@ -106,7 +106,7 @@ static bool says(struct world *world, const char *words)
 {
     const struct draw_list *frame = app_frame(&world->app);
     for (size_t i = 0; i < frame->n; i++) {
-        const char *name = frame->cmds[i].node.name;
+        const char *name = frame->cmds[i].kind == DRAW_NODE ? frame->cmds[i].node.name : nullptr;
         if (name != nullptr && strstr(name, words) != nullptr) {
             return true;
         }
