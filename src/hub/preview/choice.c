@@ -87,7 +87,7 @@ static bool take_named(json_t *chosen, json_t *offers, json_t *named)
 
 json_t *preview_choose_content(const struct preview_request *request, struct arena *arena)
 {
-    bool is_alone = is_among(KINDS_SHOWN_ALONE, request->kind);
+    bool is_alone = is_among(KINDS_SHOWN_ALONE, (int)request->kind);
     const json_t *shown = copy_object(request->copy, content_kind_word(request->kind), request->id);
     const char *title = json_text(json_object_get(shown, "name"), LANG_ZH);
     json_auto_t *offers = json_object();
@@ -128,7 +128,7 @@ bool preview_needs_row(const struct preview_request *request, const json_t *chos
                        const char *table, const char *key, struct arena *arena)
 {
     if (str_equal(table, "posting")) {
-        return request->kind == CONTENT_REQUEST || !is_among(KINDS_SHOWN_ALONE, request->kind);
+        return request->kind == CONTENT_REQUEST || !is_among(KINDS_SHOWN_ALONE, (int)request->kind);
     }
     if (str_equal(table, "timeline")) {
         /* The key ends in the object's KIND/ID. */
