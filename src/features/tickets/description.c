@@ -4,6 +4,7 @@
 #include "base/str.h"
 #include "core/content/catalogue/bilingual.h"
 #include "core/content/catalogue/discreet.h"
+#include "core/content/catalogue/disguise.h"
 #include "core/content/catalogue/fact_table.h"
 #include "core/content/catalogue/own_time.h"
 #include "core/content/catalogue/timetable.h"
@@ -33,13 +34,7 @@ struct facts ticket_find_guide(const struct ticket_reading *reading)
 {
     struct facts facts = {};
     struct session_plan plan;
-    if (!ticket_shows_programme(reading)) {
-        if (!reading->view.is_request && reading->series != nullptr &&
-            reading->audience >= READER_CARD) {
-            facts.where = (struct text){text_get(LANG_ZH, MSG_TICKET_ASK_FOR_ROOM),
-                                        text_get(LANG_EN, MSG_TICKET_ASK_FOR_ROOM)};
-        }
-    } else if (reading->view.is_request) {
+    if (reading->view.is_request && ticket_shows_programme(reading)) {
         const struct filing_subject *subject = &reading->view.subject;
         facts = reading->kind->facts;
         if (subject->has_own_cost) {
@@ -48,10 +43,12 @@ struct facts ticket_find_guide(const struct ticket_reading *reading)
         /* Leave the form's list of what the station does not do off receipts and phones. It only
          * helps a visitor to decide whether to file the request. */
         facts.not_done = reading->is_kept ? (struct text){} : facts.not_done;
-    } else {
+    } else if (!reading->view.is_request && reading->series != nullptr &&
+               reading->audience >= READER_CARD) {
         bool is_planned = catalogue_find_session(reading->catalogue, reading->view.session, &plan);
         facts = (is_planned ? plan.series : reading->series)->facts;
         facts.where = is_planned ? plan.where : facts.where;
+        facts = disguise_facts(reading->series, facts);
     }
     return facts;
 }

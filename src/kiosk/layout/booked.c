@@ -1,6 +1,7 @@
 #include "kiosk/layout/booked.h"
 
 #include "base/str.h"
+#include "core/content/catalogue/disguise.h"
 #include "core/content/catalogue/timetable.h"
 #include "core/i18n/msg/bookings.h"
 #include "core/i18n/msg/event_list.h"
@@ -189,8 +190,8 @@ size_t booked_list_differences(const struct canvas *canvas, const struct series 
     for (size_t i = 0; i < n; i++) {
         hours[i] = text_span(canvas->arena, dates[i].starts_at, dates[i].ends_at);
         places[i] = costs[i] = "";
-        if (series != NULL && !series->is_confidential) {
-            struct facts own = booked_find_facts(canvas, series, &dates[i]);
+        if (series != NULL) {
+            struct facts own = disguise_facts(series, booked_find_facts(canvas, series, &dates[i]));
             places[i] = canvas_text(canvas, own.where);
             costs[i] = canvas_text(canvas, own.cost);
         }

@@ -1,6 +1,8 @@
 #include "core/content/catalogue/disguise.h"
 
 #include "core/content/catalogue/services.h"
+#include "core/i18n/msg/tickets.h"
+#include "core/i18n/text.h"
 
 const struct text *disguise_find_for_service(const struct catalogue *catalogue,
                                              const struct service *service, const char *station)
@@ -11,4 +13,13 @@ const struct text *disguise_find_for_service(const struct catalogue *catalogue,
     }
     const struct request_kind *form = services_find_form(catalogue, service, station);
     return form != nullptr && form->is_confidential ? &form->shown : nullptr;
+}
+
+struct facts disguise_facts(const struct series *series, struct facts facts)
+{
+    if (!series->is_confidential) {
+        return facts;
+    }
+    return (struct facts){.where = {.zh = text_get(LANG_ZH, MSG_TICKET_ASK_FOR_ROOM),
+                                    .en = text_get(LANG_EN, MSG_TICKET_ASK_FOR_ROOM)}};
 }

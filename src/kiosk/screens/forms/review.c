@@ -6,6 +6,7 @@
 
 #include "base/str.h"
 #include "core/content/catalogue/discreet.h"
+#include "core/content/catalogue/disguise.h"
 #include "core/content/catalogue/event_form.h"
 #include "core/content/catalogue/fact_table.h"
 #include "core/content/catalogue/own_time.h"
@@ -319,10 +320,6 @@ static instant find_turn(const struct app *app)
 static void add_facts(const struct canvas *canvas, struct lines *lines, const struct facts *facts)
 {
     const struct listed_facts list = fact_table_list(facts, FACT_ON_SLIP);
-    const struct draft *draft = &canvas->app->visit.draft;
-    /* The event's caution would tell bystanders what a confidential booking is for. */
-    bool is_disguised =
-        draft->kind == DRAFT_BOOKING && draft_is_confidential(draft, canvas->app->setup.catalogue);
     for (const struct listed_fact *one = list.all; one < list.all + list.n; one++) {
         enum msg label = one->row->label;
         struct fact fact = {.icon = one->row->icon,
@@ -331,7 +328,7 @@ static void add_facts(const struct canvas *canvas, struct lines *lines, const st
         if (label == MSG_FIELD_WHERE || label == MSG_FIELD_COST || label == MSG_FIELD_BRING) {
             lines->is_advice[lines->n] = label != MSG_FIELD_COST;
             add_line(canvas, lines, fact.icon, fact.label, fact.value, EDIT_NONE);
-        } else if (!is_disguised) {
+        } else {
             lines->further[lines->further_n++] = fact;
         }
     }
@@ -358,7 +355,10 @@ static void add_booking(const struct canvas *canvas, struct lines *lines)
     if (use != NULL) {
         add_line(canvas, lines, "users", T(canvas, MSG_HOURS_USE), use, EDIT_SESSION);
     }
-    add_facts(canvas, lines, &(struct facts){.where = info->where});
+    struct facts facts = info->series->facts;
+    facts.where = info->where;
+    facts = disguise_facts(info->series, facts);
+    add_facts(canvas, lines, &(struct facts){.where = facts.where});
     if (!session_is_whole(info) && info->series->bookable.party_max > 1) {
         const char *seats = TN(canvas, app->visit.draft.seats);
         add_line(
@@ -374,10 +374,10 @@ static void add_booking(const struct canvas *canvas, struct lines *lines)
                  EDIT_CHILDREN);
         keep_last_secret(lines);
     }
-    struct facts rest = info->series->facts;
+    struct facts rest = facts;
     rest.where = rest.who = rest.cost = (struct text){0};
     add_facts(canvas, lines, &rest);
-    add_facts(canvas, lines, &(struct facts){.cost = info->series->facts.cost});
+    add_facts(canvas, lines, &(struct facts){.cost = facts.cost});
 }
 
 /* phone: as it is to stand there. */
