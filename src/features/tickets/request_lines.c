@@ -1,6 +1,4 @@
 /* A request's state, its promise and how that was kept. */
-#include <string.h>
-
 #include "base/str.h"
 #include "core/content/catalogue/promise_words.h"
 #include "core/content/catalogue/working_time.h"
@@ -141,14 +139,11 @@ static struct timeliness judge_time(const struct ticket_builder *b)
     return timeliness_judge(&facts, b->now);
 }
 
-/* The editor suggests words that promise only a reply. The manager may change their number. */
-static bool has_promised_reply_come(const struct ticket_builder *b, const struct urgency *urgency)
+/* A manager's own words may promise no more than a reply, whatever the time limit counts. Only a
+ * promised arrival is certain to be still owed after one. */
+static bool may_be_kept_by_reply(const struct ticket_builder *b, const struct urgency *urgency)
 {
-    const char *words = promise_words_say(nullptr, urgency, b->view->created_at, LANG_ZH, b->arena);
-    const char *suggested = text_word(LANG_ZH, "editor_default", "promise");
-    return str_equal(words + strspn(words, "0123456789 "),
-                     suggested + strspn(suggested, "0123456789 ")) &&
-           find_in_limit(b->view, OP_REPLY) != 0;
+    return urgency != nullptr && !urgency->is_arrival && find_in_limit(b->view, OP_REPLY) != 0;
 }
 
 /* The promise's words no longer apply after a postponement, an agreed visit or a first contact,
@@ -157,7 +152,7 @@ static const char *say_promise(const struct ticket_builder *b)
 {
     const struct urgency *urgency = find_urgency(b);
     if (!b->shows_programme || b->limit.is_replaced || b->limit.is_contacted ||
-        promise_words_ask_to_ring(urgency) || has_promised_reply_come(b, urgency) ||
+        promise_words_ask_to_ring(urgency) || may_be_kept_by_reply(b, urgency) ||
         (urgency != nullptr && urgency->days_after_contact > 0 &&
          (b->view->lacks_number || has_event(b->view, OP_MERGE, 0)))) {
         return nullptr;
