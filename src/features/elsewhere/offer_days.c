@@ -69,11 +69,13 @@ static void add_dates(const struct catalogue *catalogue, const struct bookable *
     offer->dates_len = n;
 }
 
-static const char *add_first_day(const struct bookable *bookable, const char *when, enum lang lang,
-                                 struct arena *arena)
+static const char *add_first_day(const struct calendar *calendar, const struct bookable *bookable,
+                                 const char *when, enum lang lang, struct arena *arena)
 {
-    const char *first = text_date(arena, lang, instant_of_day(bookable->recurrence.from, 0));
-    const char *words = when[0] != '\0' ? when : text_in(rhythm_say(arena, bookable), lang);
+    day_number day = rhythm_find_first_day(calendar, &bookable->recurrence);
+    const char *first = text_date(arena, lang, instant_of_day(day, 0));
+    const char *words =
+        when[0] != '\0' ? when : text_in(rhythm_say(arena, calendar, bookable), lang);
     /* The usual sentence already names the first day if the event has a last day, so avoid saying
      * it twice. */
     bool is_told = strstr(words, text_fmt(arena, lang, MSG_RHYTHM_FROM, "", first)) != nullptr;
@@ -91,8 +93,9 @@ void offer_days_add(const struct catalogue *catalogue, const struct series *seri
         const struct text when = offer->facts.when;
         const char *words[LANG_COUNT];
         for (enum lang lang = 0; lang < LANG_COUNT; lang++) {
-            words[lang] = add_first_day(bookable, text_is_empty(when) ? "" : text_in(when, lang),
-                                        lang, arena);
+            words[lang] =
+                add_first_day(&catalogue->calendar, bookable,
+                              text_is_empty(when) ? "" : text_in(when, lang), lang, arena);
         }
         offer->facts.when = (struct text){.zh = words[LANG_ZH], .en = words[LANG_EN]};
     }

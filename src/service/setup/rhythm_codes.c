@@ -126,7 +126,7 @@ void rhythm_unpack(json_t *service, struct arena *arena)
     SCOPED_ARENA scratch = {};
     bool has_hours = clock_parse(starts, &times.starts_s) && clock_parse(ends, &times.ends_s);
     for (int n = 0; has_hours && rhythm_get(n, &times.recurrence); n++) {
-        if (str_equal(rhythm_say(&scratch, &times).zh, when)) {
+        if (str_equal(rhythm_say(&scratch, nullptr, &times).zh, when)) {
             rhythm_store(service, &times.recurrence);
             json_object_set_new(service, "starts", json_string(starts));
             json_object_set_new(service, "ends", json_string(ends));
@@ -138,7 +138,7 @@ void rhythm_unpack(json_t *service, struct arena *arena)
 void rhythm_pack(json_t *service, struct arena *arena)
 {
     const struct bookable times = stated_read_times(service, arena);
-    const struct text when = rhythm_say(arena, &times);
+    const struct text when = rhythm_say(arena, nullptr, &times);
     if (!text_is_empty(when) &&
         !str_equal(when.zh, json_text(json_object_get(service, "when"), LANG_ZH))) {
         json_object_set_new(service, "when", json_make_text(when.zh, when.en));

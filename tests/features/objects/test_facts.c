@@ -1,5 +1,7 @@
 /* A fact that the editor changes follows everywhere, or the review quotes the sentence that has it.
  */
+#include <string.h>
+
 #include "base/str.h"
 #include "core/content/catalogue/catalogue.h"
 #include "core/content/catalogue/promise_words.h"
@@ -65,9 +67,28 @@ static void test_an_event_and_its_service(struct office *office)
     struct bookable once = catalogue_find_series(read_kiosk(office), event)->bookable;
     once.recurrence.from = day_of_date((struct date){2027, 1, 12});
     once.recurrence.until = once.recurrence.from + 3;
-    CHECK(str_starts(rhythm_say(&office->arena, &once).zh, "1月13日"));
+    CHECK(str_starts(rhythm_say(&office->arena, nullptr, &once).zh, "1月13日"));
     once.recurrence.until += 7;
-    CHECK(str_starts(rhythm_say(&office->arena, &once).en, "Wednesdays"));
+    CHECK(str_starts(rhythm_say(&office->arena, nullptr, &once).en, "Wednesdays"));
+}
+
+static void test_the_first_day_is_a_session(struct office *office)
+{
+    const day_number monday = day_of_date((struct date){2027, 1, 11}), holiday = monday + 4;
+    const struct calendar calendar = {.holidays = &holiday, .holidays_len = 1};
+    for (int weekday = MONDAY; weekday <= SUNDAY; weekday++) {
+        for (day_number from = monday; from < monday + 7; from++) {
+            const struct bookable event = {.recurrence = {.kind = RECUR_WEEKLY,
+                                                          .weekday_mask = (uint8_t)(1U << weekday),
+                                                          .from = from,
+                                                          .until = from + 60,
+                                                          .skips_holidays = true}};
+            day_number first = monday + weekday;
+            first += first < from || first == holiday ? 7 : 0;
+            CHECK(strstr(rhythm_say(&office->arena, &calendar, &event).zh,
+                         FORMAT("，1月%d日起", date_of_day(first).day)) != nullptr);
+        }
+    }
 }
 
 static void test_sentences_of_her_own(struct office *office)
@@ -221,6 +242,7 @@ int main(void)
     struct office office;
     office_open(&office);
     test_an_event_and_its_service(&office);
+    test_the_first_day_is_a_session(&office);
     test_sentences_of_her_own(&office);
     test_a_form_and_its_service(&office);
     test_the_choice_of_a_team(&office);

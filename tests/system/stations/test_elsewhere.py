@@ -78,8 +78,8 @@ class Elsewhere(MemberTest):
             publish(client, client.get(
                 f"/counter/content/series/edit/{centre}-{id}?station={centre}"), typed)
             return text(self.read_phone(f"services/station/series.{centre}-{id}"))
-        self.assertIn("每周五 15:00–16:00，3月1日起", tell("micro-class", {"f.repeat.from": "2027-03-01"}))
-        self.assertEqual(tell("micro-class", {"f.repeat.until": "2027-06-30"}).count("3月1日起"), 1)
+        self.assertIn("每周五 15:00–16:00，3月5日起", tell("micro-class", {"f.repeat.from": "2027-03-01"}))
+        self.assertEqual(tell("micro-class", {"f.repeat.until": "2027-06-30"}).count("3月5日起"), 1)
         self.assertIn("1月23日 周六 15:00–16:00", tell("micro-class", {
             "f.repeat.from": "", "f.repeat.until": "", "f.repeat.every": "date",
             "f.repeat.dates": "2027-01-23"}))

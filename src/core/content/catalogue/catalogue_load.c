@@ -366,6 +366,10 @@ static enum status load_rows(const struct mechanism *const *features,
     struct parsed *parsed = xalloc(n * sizeof *parsed);
     size_t len = parse_rows(&reader, rows, n, source, parsed);
     check_ids(&reader, parsed, len);
+    size_t count;
+    const struct parsed *run = rows_of(parsed, len, CONTENT_CALENDAR, &count);
+    read_years(&reader, run, count, &catalogue);
+    reader.calendar = &catalogue.calendar;
     read_lists(&reader, parsed, len, &catalogue);
     id_index_update(&catalogue, arena);
     link_errands(parsed, len, &catalogue, arena);
@@ -377,8 +381,7 @@ static enum status load_rows(const struct mechanism *const *features,
     read_subject_references(&reader, parsed, len, &catalogue);
     read_groupables(&reader, parsed, len, &catalogue);
     id_index_update(&catalogue, arena);
-    size_t count;
-    const struct parsed *run = rows_of(parsed, len, CONTENT_LIMITS, &count);
+    run = rows_of(parsed, len, CONTENT_LIMITS, &count);
     read_limits(&reader, run, count, &catalogue);
     run = rows_of(parsed, len, CONTENT_NAMES, &count);
     read_names(&reader, run, count, &catalogue);
@@ -386,8 +389,6 @@ static enum status load_rows(const struct mechanism *const *features,
     read_sounds(&reader, run, count, &catalogue);
     run = rows_of(parsed, len, CONTENT_READINGS, &count);
     read_readings(&reader, run, count, &catalogue);
-    run = rows_of(parsed, len, CONTENT_CALENDAR, &count);
-    read_years(&reader, run, count, &catalogue);
     for (size_t i = 0; i < len; i++) {
         json_decref(parsed[i].object);
     }

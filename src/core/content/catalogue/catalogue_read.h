@@ -18,6 +18,7 @@ struct reader {
     char *why;
     size_t why_size;
     bool has_failed;
+    const struct calendar *calendar; /* NULL unless a whole catalogue is read */
 };
 
 /* A list of words whose index is an enum's value. */

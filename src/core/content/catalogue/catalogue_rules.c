@@ -115,7 +115,7 @@ void read_series(struct reader *reader, const json_t *row, void *out)
     series->facts = read_facts(reader, row);
     series->facts.deadline = rhythm_say_common_deadline(reader->arena, &series->bookable);
     if (text_is_empty(series->facts.when)) {
-        series->facts.when = rhythm_say(reader->arena, &series->bookable);
+        series->facts.when = rhythm_say(reader->arena, reader->calendar, &series->bookable);
     }
     series->is_confidential = read_bool(reader, row, "confidential");
     series->shown = series->is_confidential ? read_text(reader, row, "shown") : series->name;

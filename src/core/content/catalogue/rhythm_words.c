@@ -178,26 +178,34 @@ static const char *say_days_and_hours(struct arena *arena, enum lang lang,
                      : words;
 }
 
+day_number rhythm_find_first_day(const struct calendar *calendar, const struct recurrence *days)
+{
+    constexpr int YEAR_DAYS = 366;
+    day_number first = days->from;
+    (void)recurrence_days(days, calendar, days->from, days->from + YEAR_DAYS, &first, 1);
+    return first;
+}
+
 /* Returns 0 unless the first and the last day leave a weekly rhythm a single date. */
-static day_number find_only_day(const struct bookable *bookable)
+static day_number find_only_day(const struct calendar *calendar, const struct bookable *bookable)
 {
     const struct recurrence *days = &bookable->recurrence;
     day_number found[2];
     bool is_bounded = days->kind == RECUR_WEEKLY && days->from != 0 && days->until != 0 &&
                       days->also_len == 0 && bookable->other_hours_len == 0;
-    return is_bounded && recurrence_days(days, &(struct calendar){}, days->from, days->until, found,
-                                         2) == 1
+    return is_bounded && recurrence_days(days, calendar, days->from, days->until, found, 2) == 1
                ? found[0]
                : 0;
 }
 
-static const char *say_all(struct arena *arena, enum lang lang, const struct bookable *bookable)
+static const char *say_all(struct arena *arena, enum lang lang, const struct calendar *calendar,
+                           const struct bookable *bookable)
 {
     const struct recurrence *days = &bookable->recurrence;
     if (rhythm_say_days(arena, lang, days)[0] == '\0') {
         return "";
     }
-    day_number only = find_only_day(bookable);
+    day_number only = find_only_day(calendar, bookable);
     const char *words =
         only != 0 ? add_hours(arena, lang, "", text_day(arena, lang, instant_of_day(only, 0)),
                               (struct session_hours){bookable->starts_s, bookable->ends_s})
@@ -210,17 +218,21 @@ static const char *say_all(struct arena *arena, enum lang lang, const struct boo
     }
     /* A first day alone is soon history, and the list of dates shows it until then. */
     if (days->from != 0 && days->until != 0) {
-        words = text_fmt(arena, lang, MSG_RHYTHM_FROM, words,
-                         text_date(arena, lang, instant_of_day(days->from, 0)));
+        instant first = instant_of_day(rhythm_find_first_day(calendar, days), 0);
+        words = text_fmt(arena, lang, MSG_RHYTHM_FROM, words, text_date(arena, lang, first));
     }
     return days->until == 0 ? words
                             : text_fmt(arena, lang, MSG_RHYTHM_UNTIL, words,
                                        text_date_year(arena, lang, instant_of_day(days->until, 0)));
 }
 
-struct text rhythm_say(struct arena *arena, const struct bookable *bookable)
+struct text rhythm_say(struct arena *arena, const struct calendar *calendar,
+                       const struct bookable *bookable)
 {
-    return (struct text){say_all(arena, LANG_ZH, bookable), say_all(arena, LANG_EN, bookable)};
+    static const struct calendar no_holidays = {};
+    const struct calendar *known = calendar != nullptr ? calendar : &no_holidays;
+    return (struct text){say_all(arena, LANG_ZH, known, bookable),
+                         say_all(arena, LANG_EN, known, bookable)};
 }
 
 struct text rhythm_say_form(struct arena *arena, const struct request_kind *kind)

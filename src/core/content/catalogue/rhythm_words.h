@@ -25,8 +25,13 @@ struct text rhythm_say_deadline(struct arena *arena, const struct bookable *book
 /* Returns the text of the booking deadline that all of an event's days share. It is empty if there
  * is none, or if `other_hours` makes it differ between days. */
 struct text rhythm_say_common_deadline(struct arena *arena, const struct bookable *bookable);
-/* Returns as text an event's days and hours, and its first and last day if it has them. */
-struct text rhythm_say(struct arena *arena, const struct bookable *bookable);
+/* Returns the day of the first session on or after `from`, which need not be one of the days
+ * itself. Returns `from` if no session follows within a year. */
+day_number rhythm_find_first_day(const struct calendar *calendar, const struct recurrence *days);
+/* Returns as text an event's days and hours, and its first and last day if it has them. The
+ * calendar is NULL if the holidays are not known. */
+struct text rhythm_say(struct arena *arena, const struct calendar *calendar,
+                       const struct bookable *bookable);
 
 /* Returns as text the days that a request form lets every visitor choose, if the form lists
  * them. */

@@ -32,7 +32,8 @@ static void add(struct catalogue *catalogue, const char *id, struct station_peri
 static bool read_value(const json_t *value, struct arena *arena, struct station_period *out)
 {
     char why[64];
-    struct reader reader = {arena, "", "", why, sizeof why, false};
+    struct reader reader = {
+        .arena = arena, .kind = "", .id = "", .why = why, .why_size = sizeof why};
     if (out->kind == CONTENT_STATION && json_is_object(value)) {
         struct station station = {};
         read_station(&reader, value, &station);

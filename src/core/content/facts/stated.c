@@ -14,7 +14,8 @@
 struct bookable stated_read_times(const json_t *object, struct arena *arena)
 {
     char why[THING_NAME_SIZE];
-    struct reader reader = {arena, "", "", why, sizeof why, false};
+    struct reader reader = {
+        .arena = arena, .kind = "", .id = "", .why = why, .why_size = sizeof why};
     struct bookable times = {.recurrence = read_recurrence(&reader, object)};
     (void)clock_parse(json_word(object, "starts"), &times.starts_s);
     (void)clock_parse(json_word(object, "ends"), &times.ends_s);

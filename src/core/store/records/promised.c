@@ -16,7 +16,8 @@ const struct urgency *promised_read(const struct request_kind *kind, const char 
         return today;
     }
     char why[128];
-    struct reader reader = {arena, "", "", why, sizeof why, false};
+    struct reader reader = {
+        .arena = arena, .kind = "", .id = "", .why = why, .why_size = sizeof why};
     struct request_kind form = {};
     bool is_as_chosen = json_is_true(json_object_get(body, "as_chosen"));
     json_auto_t *row = json_pack("{s[o]}", "urgencies", body);
