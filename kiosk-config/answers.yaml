@@ -55,7 +55,7 @@ pages:
     line: {zh: 24 小时内到派出所登记, en: Register your address within 24 hours}
     sections:
       - heading: {zh: 登记住址, en: Your address}
-        body: {zh: 住下后 24 小时内，本人或留宿的人要到当地派出所登记。请带护照和租房合同。住旅馆的，由旅馆登记。, en: "You or your host must register at the local police station (派出所) within 24 hours of arrival. Bring your passport and lease. Hotels do this for you."}
+        body: {zh: 住下后 24 小时内，本人或留宿的人要到当地派出所登记。请带护照和租房合同。住旅馆的，由旅馆登记。, en: "You or your host must register at the local police station (派出所) within 24 hours of moving in. Bring your passport and lease. Hotels do this for you."}
       - heading: {zh: 居留许可, en: Visas and residence permits}
         body: {zh: 驿站办不了。请找公安局出入境管理部门，或打 12367 问。, en: "We cannot issue visas or foreigners' residence permits. Ask the police Exit-Entry Administration, or call 12367."}
   - id: help-lines

@@ -94,8 +94,8 @@ requests:
           - {id: again, name: {zh: 不是第一次了, en: Not the first time}}
           - {id: locked, name: {zh: 门锁着打不开, en: The door is locked}}
     urgencies:
-      - {id: now, name: {zh: 立即, en: At once}, promise: {zh: 2 小时内处理好, en: Fixed within 2 hours}, within: {unit: hours, n: 2}, danger_to_life: false}
-      - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 工作时间 2 小时内处理好, en: Fixed within 2 working hours}, within: {unit: desk-hours, n: 2}}
+      - {id: now, name: {zh: 立即, en: At once}, promise: {zh: 2 小时内处理好, en: We'll fix it within 2 hours}, within: {unit: hours, n: 2}, danger_to_life: false}
+      - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 工作时间 2 小时内处理好, en: We'll fix it within 2 working hours}, within: {unit: desk-hours, n: 2}}
     contact: {phone: optional, name: surname}
 
   - id: flood
@@ -232,7 +232,7 @@ requests:
     by_phone: true
     icon: cracked
     name: {zh: 驿站的东西坏了、没了, en: Broken or empty facilities}
-    line: {zh: 1 个工作日内来看, en: Looked at within 1 working day}
+    line: {zh: 1 个工作日内来看, en: We'll check within 1 working day}
     fields:
       - id: what
         kind: text
@@ -243,7 +243,7 @@ requests:
           - {id: cups, name: {zh: 纸杯没了, en: No paper cups}}
           - {id: paper, name: {zh: 厕纸没了, en: No toilet paper}}
     urgencies:
-      - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 1 个工作日内来看, en: Looked at within 1 working day}, within: {unit: working-days, n: 1}}
+      - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 1 个工作日内来看, en: We'll check within 1 working day}, within: {unit: working-days, n: 1}}
     contact: {phone: none, name: none}
 
   - id: rider-voice

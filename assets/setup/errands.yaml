@@ -46,7 +46,7 @@ pages:
       topic: {zh: 户口和证件, en: ID and permits}
       bring: {zh: 外国人带护照和租房合同, en: "Foreign nationals: passport and lease"}
       where: {zh: 居住地的派出所, en: Your local police station}
-      note: {zh: 外国人住进旅馆以外的地方，本人或留宿的人要在 24 小时内登记。, en: "Foreign nationals or their hosts must register within 24 hours of arrival, except at a hotel."}
+      note: {zh: 外国人住在旅馆以外的地方，本人或留宿的人要在入住后 24 小时内登记。, en: "Foreign nationals or their hosts must register within 24 hours of moving in, except at a hotel."}
   - id: hukou-move # 户口登记条例, articles 3, 10 and 13
     with: menus/demo-resident
     icon: swap

@@ -125,7 +125,7 @@ pages:
     found_by: {zh: 暂住证 居住登记, en: migrant registration}
     sections:
       - heading: {zh: 是给谁的, en: Who it is for}
-        body: {zh: 给户口在外地、在这里住了一段时间的人，比如登记满半年。这是举例，要住多久请问一楼服务台。外国人不办这个证，要在住下后 24 小时内到派出所登记。, en: "For Chinese citizens from elsewhere who have been registered here for a while, such as six months; ask the desk. Foreign nationals instead register their address at the police station within 24 hours of arrival."}
+        body: {zh: 给户口在外地、在这里住了一段时间的人，比如登记满半年。这是举例，要住多久请问一楼服务台。外国人不办这个证，要在住下后 24 小时内到派出所登记。, en: "For Chinese citizens from elsewhere who have been registered here for a while, such as six months; ask the desk. Foreign nationals instead register their address at the police station within 24 hours of moving in."}
     card:
       topic: {zh: 户口和证件, en: ID and permits}
       checked: 2026-11-02

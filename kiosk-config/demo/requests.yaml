@@ -506,7 +506,7 @@ requests:
         label: {zh: 第几层, en: "Which floor?"}
         hint: {zh: 不清楚可以不写, en: Skip if you're not sure}
     urgencies:
-      - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 3 个工作日内办好, en: Fixed within 3 working days}, within: {unit: working-days, n: 3}}
+      - {id: usual, name: {zh: 一般, en: Normal}, promise: {zh: 3 个工作日内办好, en: We'll fix it within 3 working days}, within: {unit: working-days, n: 3}}
     contact: {phone: optional, name: surname}
 
   - id: mediation

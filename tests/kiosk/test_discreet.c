@@ -1,17 +1,18 @@
 /* Whoever sees the screen after a confidential request of the shipped kiosk-config, or finds its
- * slip, sees to the letter what an ordinary appointment would have shown. */
+ * slip, sees to the letter what an ordinary appointment would have shown. A confidential
+ * booking shows none of its event's facts. */
 #include <stdlib.h>
 #include <string.h>
 
 #include "base/str.h"
+#include "core/content/catalogue/fact_table.h"
 #include "hub/public/ticket/phone.h"
 #include "kiosk/screens/dump.h"
 #include "kiosk/screens/screens.h"
 #include "kiosk/screens/world.h"
+#include "kiosk/visitor.h"
 #include "lib/printer/slip.h"
 #include "support/check.h"
-
-enum { SCANNER_GAP_MS = 3, TYPING_GAP_MS = 100 };
 
 static void answer(struct world *world, struct arena *arena, const struct field *field)
 {
@@ -107,6 +108,35 @@ static void test_alike(const struct catalogue *catalogue, const struct request_k
     buf_fini(&expected);
 }
 
+static void test_a_booking_shows_no_facts(struct world *world)
+{
+    const struct series *law = catalogue_find_series(world->app.setup.catalogue, "law-thursday");
+    const struct listed_facts facts = fact_table_list(&law->facts, FACT_ON_SLIP);
+    begin(world, SCREEN_SESSION, "law-thursday.2026-11-26");
+    touch(world, "session.book contact.none");
+    CHECK(facts.n >= 4 && shows(world, "地点见活动介绍"));
+    for (size_t i = 0; i < facts.n; i++) {
+        CHECK(!shows(world, facts.all[i].text.zh));
+    }
+    touch(world, "submit");
+    for (size_t i = 0; i < facts.n; i++) {
+        CHECK(!shows(world, facts.all[i].text.zh) && !prints(world, facts.all[i].text.zh));
+    }
+}
+
+static void test_a_changed_booking_is_no_reprint(struct world *world)
+{
+    SCOPED_ARENA arena = {};
+    begin(world, SCREEN_SESSION, "calligraphy.2026-11-28");
+    touch(world, "party.more session.book contact.none submit");
+    scan(world, arena_strdup(&arena, world->app.visit.submission.answer.qr));
+    touch(world, "ticket.party party.1");
+    CHECK(prints(world, "已更改") && !prints(world, "补打"));
+    scan(world, arena_strdup(&arena, world->app.visit.submission.answer.qr));
+    touch(world, "print.again");
+    CHECK(prints(world, "补打"));
+}
+
 int main(void)
 {
     static struct world world;
@@ -118,6 +148,8 @@ int main(void)
     for (int lang = 0; ordinary != NULL && lang < LANG_COUNT; lang++) {
         test_alike(catalogue, ordinary, (enum lang)lang);
     }
+    test_a_booking_shows_no_facts(&world);
+    test_a_changed_booking_is_no_reprint(&world);
     world_close(&world);
     return check_done();
 }

@@ -130,7 +130,7 @@ static void test_slip(void)
         look(&li, path);
         post(&li, "/cancel", fields);
         follow(&li);
-        CHECK(says(&li, "取消了，位子会给别人") && strstr(li.html, "class=\"code\"") == NULL);
+        CHECK(says(&li, "取消了，不再留位子") && strstr(li.html, "class=\"code\"") == NULL);
         CHECK(strstr(li.html, "moved-up") == NULL);
     }
     CHECK_STR(world_state(home.world.hub.store, booked), "cancelled");

@@ -262,7 +262,7 @@ static void fill_ticket(const struct app *app, struct arena *arena, struct slip_
     const char *standing = remark(app, arena, lang);
     out->remark = standing ? standing : out->remark;
     if (submission->mark == SLIP_REPRINT) {
-        out->reprint = text_get(lang, MSG_SLIP_REPRINT);
+        out->reprint = text_get(lang, submission->is_changed ? MSG_SLIP_CHANGED : MSG_SLIP_REPRINT);
     }
     if (submission->link == INTENT_LINK_OFFLINE && !submission->answer.hub_answered) {
         out->offline = text_get(lang, MSG_SLIP_OFFLINE);
