@@ -27,6 +27,7 @@
 #include "features/contacts/kept_choice.h"
 #include "features/contacts/phone.h"
 #include "features/contacts/place.h"
+#include "features/emergency/police_text.h"
 #include "features/jobs/job.h"
 #include "features/requests/additions.h"
 #include "features/riders/amenity.h"
@@ -141,7 +142,8 @@ static void warn_of_urgency(const struct answer_revision *revision, const struct
                                    say(call, MSG_AMEND_IS_DANGER));
             } else {
                 ledger_note(call, OUTLINE_CAUTION, say(call, MSG_AMEND_IS_URGENT),
-                            text_in(option->warning, call->lang));
+                            police_text_insert(call->arena, call->catalogue, revision->station,
+                                               text_in(option->warning, call->lang)));
             }
             return;
         }

@@ -228,7 +228,8 @@ class Details(OwnTest):
         for step in "nav.home", "nav.lang", "home.search":
             kiosk.tap(step)
         kiosk.type("my husband hits me")
-        kiosk.wait(lambda tree: "12110751" in tree.text(), "the crisis panel")
+        panel = kiosk.wait(lambda tree: "12110751" in tree.text(), "the crisis panel")
+        self.assertIn("text your address", panel.text())
 
     def test_a_closure_has_its_number_and_what_stays_open(self):
         self.begin(stations.CENTRE)

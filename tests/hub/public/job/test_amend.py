@@ -226,6 +226,17 @@ class AmendTest(JobTest):
         self.assertRegex(page, 'id="dangers".{0,400}5号楼')
         self.assertNotIn("7号楼", page)
 
+    def test_advice_names_the_stations_police_number(self):
+        plan = self.staff.get("/counter/content/emergency/edit/demo-emergency")
+        review = submit(self.staff, plan, 'id="editor"',
+                        {"f.police_text": "12110751", "do": "publish"})
+        submit(self.staff, review, 'data-part="publish"')
+        self.note("fire-risk", {**THIRD, "f.a.what": "clutter"})
+        # The wrong building keeps the form open, with the chosen answer's warning.
+        self.assertIn("短信报警12110751", text(self.amend(answer_1="charging", building="99")))
+        found = Client(self.hub.port).get("/S/demo/services?q=my+husband+hits+me")
+        self.assertIn("写清地址，发短信到12110751", text(found))
+
     def test_a_question_that_depends_on_another(self):
         self.note("fire-risk", {**THIRD, "f.a.what": "other", "f.a.words": "门锁死了"})
         page = self.amend(answer_1="clutter")
