@@ -397,6 +397,21 @@ static void test_she_puts_a_ticket_on_it_herself(struct stage *s)
            filed.ticket);
 }
 
+static void test_her_short_code_puts_a_ticket_on_it(struct stage *s)
+{
+    const char *card = make_card(s, "13800000163");
+    come(s, nullptr);
+    go(s, RICE " " DOOR " " NAME " 13800000164 contact.agree submit");
+    const struct intent_answer filed = s->world.app.visit.submission.answer;
+    come(s, card);
+    CHECK(!shows(s, "还没人接"));
+    app_go(&s->world.app, SCREEN_REPORTS, "");
+    go(s, arena_printf(&s->arena, "reports.missing tickets.number %s tickets.go ticket.card",
+                       filed.code));
+    CHECK_STR(screen(s), "reports");
+    CHECK(shows(s, "还没人接"));
+}
+
 static void open_staff_page(struct stage *s, const char *id)
 {
     come(s, world_badge);
@@ -1196,6 +1211,7 @@ int main(void)
     test_loans(&s, card);
     test_staff_put_a_ticket_on_it(&s);
     test_she_puts_a_ticket_on_it_herself(&s);
+    test_her_short_code_puts_a_ticket_on_it(&s);
     test_a_stranger_cannot_end_it_but_staff_can(&s);
     test_a_copy_and_an_erasure_cover_it(&s);
     test_an_old_cards_link_is_explained(&s);

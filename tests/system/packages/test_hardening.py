@@ -1,4 +1,5 @@
-"""Checks the packages' programs with Debian's hardening-check, and that CMake takes CFLAGS."""
+"""Checks the packages' programs with Debian's hardening-check, that the hub's unit hides nothing
+that the hub needs to trust its clock, and that CMake takes CFLAGS."""
 
 import json
 import os
@@ -55,6 +56,13 @@ class Hardening(unittest.TestCase):
                         self.assertGreater(len(re.findall(probe, program.read_bytes())), 10)
                         endbr64 = b"\xf3\x0f\x1e\xfa"
                         self.assertGreater(program.read_bytes().count(endbr64), 1000)
+
+    def test_the_hubs_unit_leaves_it_the_boot_id_and_the_state_of_the_clock(self):
+        unit = (places.ROOT / "assets/package/hub/yizhan-hub.service").read_text("utf-8")
+        self.assertNotRegex(unit, r"(?m)^(ProcSubset=pid|ProtectClock=yes)")
+        # A later line of the filter overrides an earlier one, and @privileged includes adjtimex.
+        last_filter = re.findall(r"(?m)^SystemCallFilter=(.*)", unit)[-1]
+        self.assertEqual(last_filter.split(), ["adjtimex", "clock_adjtime"])
 
     def test_flags_reach_an_existing_build_folder(self):
         configure = ["cmake", "-G", "Ninja", "-S", places.ROOT, "-B", self.folder]

@@ -210,6 +210,8 @@ static void test_he_adds_which_one(void)
     open_page(false);
     CHECK(!HAS(read_screen(), "#amenity.which"));
     go("say.broken");
+    /* The station has two microwaves, so the other one still counts as working. */
+    CHECK(HAS(read_screen(), text_get(LANG_ZH, MSG_AMENITY_ONE_FILED)));
     const char *ticket = TEXT("%s", world.app.visit.submission.answer.ticket);
     go("amenity.which LEFT addition.next field.agree");
     CHECK_INT(db_int(store_db(world.store), 0,
