@@ -192,6 +192,59 @@ static void test_a_scan_cut_in_half_is_typed(struct world *world)
     CHECK(str_starts(phone(world), "135"));
 }
 
+static void send_part(struct world *world, struct chance *chance, const char *text, int len)
+{
+    char part[BURST_MAX];
+    (void)snprintf(part, sizeof part, "%.*s", len, text);
+    send(world, chance, part, 1, 9);
+}
+
+/* A busy machine holds a scanner's keys up, once or twice and after any character. */
+static void test_a_scan_survives_pauses(struct world *world)
+{
+    for (int seed = 0; seed < 300; seed++) {
+        struct chance chance = {(uint64_t)seed};
+        char shown[NUMBER_SHOWN_SIZE], text[64];
+        ticket_number(&chance, shown);
+        int len = snprintf(text, sizeof text, "HTTPS://YIZHAN.INVALID/T/%s", shown);
+        int first = 1 + seed % (len - 1), second = first + between(&chance, 2, len);
+        (void)world_end(world);
+        send_part(world, &chance, text, first);
+        world_wait(world, between(&chance, BURST_SLOW_MS, BURST_PAUSE_MS - 10));
+        send_part(world, &chance, text + first, second - first);
+        if (second < len) {
+            world_wait(world, between(&chance, BURST_SLOW_MS, BURST_PAUSE_MS - 10));
+            send_part(world, &chance, text + second, len);
+        }
+        send(world, &chance, seed % 3 != 0 ? "\n" : "", 1, 9);
+        world_wait(world, BURST_SLOW_MS);
+        CHECK_STR(screen(world), "ticket");
+        CHECK_INT(world->app.visit.scan.news, SCAN_NOTHING);
+        CHECK_STR(world_focus(world), "");
+    }
+}
+
+static void test_an_old_beginning_is_forgotten(struct world *world)
+{
+    struct chance chance = {13};
+    char shown[NUMBER_SHOWN_SIZE];
+    ticket_number(&chance, shown);
+    (void)world_end(world);
+    send(world, &chance, "HTTPS://YIZ", 1, 9);
+    world_wait(world, BURST_PAUSE_MS + 1);
+    send(world, &chance, "HAN.INVALID/T/", 1, 9);
+    send(world, &chance, shown, 1, 9);
+    send(world, &chance, "\n", 1, 9);
+    CHECK_INT(world->app.visit.scan.news, SCAN_UNKNOWN);
+    CHECK(world_tap(world, "#scan.close"));
+    /* A scan that broke off does not spoil the next one. */
+    send(world, &chance, "HTTPS://YIZ", 1, 9);
+    world_wait(world, 500);
+    send(world, &chance, shown, 1, 9);
+    send(world, &chance, "\n", 1, 9);
+    CHECK_STR(screen(world), "ticket");
+}
+
 /* ---- hostile codes ---- */
 
 static void test_controls_in_a_scan_do_nothing(struct world *world)
@@ -409,6 +462,8 @@ int main(void)
     test_keys_are_in_time(world);
     test_a_scan_is_never_typed(world);
     test_a_scan_cut_in_half_is_typed(world);
+    test_a_scan_survives_pauses(world);
+    test_an_old_beginning_is_forgotten(world);
     test_controls_in_a_scan_do_nothing(world);
     test_a_code_of_commands_does_nothing(world);
     test_rubbish(world);

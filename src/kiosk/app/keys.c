@@ -1,7 +1,9 @@
 #include "kiosk/app/keys.h"
 
+#include <stdio.h>
 #include <string.h>
 
+#include "base/str.h"
 #include "base/utf8.h"
 #include "base/wipe.h"
 #include "kiosk/app/ring.h"
@@ -237,6 +239,36 @@ static int burst_text(const struct burst *burst, char text[4 * BURST_MAX + 1])
     return n;
 }
 
+/* Keeps the burst's text in case the rest of a code follows. Digits begin no code, because a hand
+ * that moves through a screen with them must never make one. */
+static void keep_beginning(struct burst *burst)
+{
+    char text[4 * BURST_MAX + 1];
+    size_t len = strlen(burst->beginning);
+    (void)burst_text(burst, text);
+    bool is_digit = text[0] >= '0' && text[0] <= '9';
+    if ((len > 0 || !is_digit) &&
+        !str_copy(burst->beginning + len, sizeof burst->beginning - len, text)) {
+        wipe_memory(burst->beginning, sizeof burst->beginning);
+    }
+    wipe_memory(text, sizeof text);
+}
+
+/* Puts the kept beginning before the text, if only that makes it a code. Returns whether it did. */
+static bool join_beginning(const struct burst *burst, char text[4 * BURST_MAX + 1])
+{
+    char joined[4 * BURST_MAX + 1];
+    bool is_code =
+        burst->beginning[0] != '\0' && !scan_is_whole(text) &&
+        snprintf(joined, sizeof joined, "%s%s", burst->beginning, text) < (int)sizeof joined &&
+        scan_is_whole(joined);
+    if (is_code) {
+        (void)str_copy(text, sizeof joined, joined);
+    }
+    wipe_memory(joined, sizeof joined);
+    return is_code;
+}
+
 enum ending { ENDS_IN_ENTER, ENDS_IN_TAB, ENDS_SILENTLY };
 
 /* Whether somebody can have typed so many characters here. Of a parcel's number the first eleven
@@ -255,8 +287,9 @@ static bool take_scan(struct app *app, enum ending ending, struct effects *effec
     struct burst *burst = &app->visit.burst;
     char text[4 * BURST_MAX + 1];
     int n = burst_text(burst, text);
+    bool is_joined = join_beginning(burst, text);
     bool is_scan =
-        n >= BURST_LEAST && !burst->is_too_long &&
+        (n >= BURST_LEAST || is_joined) && !burst->is_too_long &&
         (ending != ENDS_SILENTLY || scan_is_whole(text)) &&
         (scan_take(app, text, effects) || (!fits(app, n) && scan_take_unknown(app, text)));
     wipe_memory(text, sizeof text);
@@ -291,12 +324,13 @@ static void end_burst(struct app *app, struct effects *effects)
 /* Nothing more comes. */
 static void let_go(struct app *app, struct effects *effects)
 {
-    const struct burst *burst = &app->visit.burst;
+    struct burst *burst = &app->visit.burst;
     if (burst->len > 0 && burst->is_slow && !ring_has_input(app)) {
         bool is_tab = burst->keys[burst->len - 1] == EVENT_KEY_TAB;
         if (take_scan(app, is_tab ? ENDS_IN_TAB : ENDS_SILENTLY, effects)) {
             return;
         }
+        keep_beginning(burst);
     }
     give(app, GIVE_ALL, effects);
 }
@@ -394,11 +428,14 @@ static int64_t hold_ms(const struct burst *burst)
 
 void keys_flush(struct app *app, const struct event *event, struct effects *effects)
 {
-    const struct burst *burst = &app->visit.burst;
+    struct burst *burst = &app->visit.burst;
     bool tells_time = event->kind == EVENT_TIME || event->kind == EVENT_KEY ||
                       event->kind == EVENT_TOUCH_DOWN || event->kind == EVENT_TOUCH_UP;
     if (tells_time && burst->len > 0 && event->at_ms - burst->last_ms >= hold_ms(burst)) {
         let_go(app, effects);
+    }
+    if (tells_time && event->at_ms - burst->last_ms > BURST_PAUSE_MS) {
+        wipe_memory(burst->beginning, sizeof burst->beginning);
     }
 }
 

@@ -10,7 +10,9 @@
  *              So are more digits than a phone number has, where one is asked for.
  *
  *   no input   Nobody can be typing, so the characters may be 100 ms apart, as by Bluetooth, and
- *              a Tab may stand for Enter; whatever reads as known needs neither.
+ *              a Tab may stand for Enter; whatever reads as known needs neither. A busy
+ *              machine may hold keys up for longer, so bursts up to 2 s apart are one scan if
+ *              together they read as known.
  *
  *   commands   six keys or more without a character, no more than 35 ms apart, are a code of Tabs
  *              and Enters: nothing of it counts. So Tab, Escape and Enter wait like characters do.
