@@ -306,6 +306,24 @@ static void test_own_controls(struct world *world)
     CHECK_INT(world->app.visit.theme, THEME_LIGHT);
 }
 
+/* No station says which languages its staff speak, so a reader of English is offered to write. */
+static void test_english(struct world *world)
+{
+    struct app *app = &world->app;
+    const struct finder *finder = &app->visit.finder;
+    const char *message = catalogue_find_message(app->setup.catalogue, app->setup.station)->id;
+    static const char *const asked[] = {"english", "does anyone speak english"};
+    app->visit.lang = LANG_EN;
+    for (size_t i = 0; i < sizeof asked / sizeof asked[0]; i++) {
+        finder_set(app, asked[i]);
+        CHECK_INT(finder->state, FINDER_FOUND);
+        CHECK_STR(finder->hits[0].id, message);
+    }
+    app->visit.lang = LANG_ZH;
+    finder_set(app, "english");
+    CHECK_INT(finder->hits[0].function, FUNCTION_LANG);
+}
+
 static void test_nothing_is_listed_twice(struct world *world, enum lang lang)
 {
     struct app *app = &world->app;
@@ -340,6 +358,7 @@ int main(void)
     test_notice_opens(&world);
     test_not_here(&world);
     test_own_controls(&world);
+    test_english(&world);
     test_nothing_is_listed_twice(&world, LANG_ZH);
     test_nothing_is_listed_twice(&world, LANG_EN);
     test_two_classes_with_one_name(&world);
