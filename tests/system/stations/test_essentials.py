@@ -100,6 +100,18 @@ class Essentials(test_programmes.StationTest):
         self.assertEqual(self.read_cells()["热水"], "有人报坏了")
         self.assertEqual(self.tap(water).node("say.mended").name, "修好了")
 
+        # A reply tells staff how to correct the screens while the request stays open.
+        path = "matter/" + self.hub.wait_report("request")[0]["ticket"]
+        submit(self.client, self.open(path), 'value="take"', {"move": "take"})
+        replied = submit(self.client, self.open(path), 'value="reply"',
+                         {"move": "reply", "text": "热水已恢复，插座明天修"})
+        self.assertIn("热水还标着“有人报坏了”", text(replied))
+        self.tap("say.mended")
+        self.kiosk.wait_handed_over()
+        replied = submit(self.client, self.open(path), 'value="reply"',
+                         {"move": "reply", "text": "电工上午来"})
+        self.assertEqual(("回复好了" in text(replied), "还标着" in text(replied)), (True, False))
+
     def test_hours_that_were_entered_today_are_shown_whole(self):
         self.begin(rest_stop({}))
         self.stage.clocks.pass_s(120)

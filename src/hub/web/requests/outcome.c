@@ -10,6 +10,7 @@
 #include "core/i18n/msg/staff.h"
 #include "core/i18n/msg/work_orders.h"
 #include "features/requests/agreed.h"
+#include "features/riders/amenity.h"
 #include "hub/web/front_desk/front_desk.h"
 #include "hub/web/requests/order_page.h"
 #include "hub/web/requests/parts.h"
@@ -96,6 +97,26 @@ static const char *say_own_outcome(const struct request_view *view)
     return str_equal(word, ORDER_PAGE) ? html_say(html, MSG_WORK_ORDER_SAVED) : nullptr;
 }
 
+/* A reply does not change what the screens say about an amenity, even if it says that it works. */
+static void put_reported_amenity(const struct request_view *view)
+{
+    struct html *html = view->html;
+    const struct catalogue *catalogue = store_catalogue(html->store);
+    if (catalogue == nullptr) {
+        return;
+    }
+    const struct amenity_news *news =
+        amenity_read(html->store, catalogue, view->summary.station, html->now, html->arena);
+    for (size_t i = 0; i < catalogue_len(catalogue, CONTENT_AMENITY); i++) {
+        if (news[i].state.is_broken && !news[i].state.is_out &&
+            str_equal(news[i].ticket, view->summary.ticket)) {
+            html_notice(html, "",
+                        html_say(html, MSG_REQUESTS_STILL_REPORTED,
+                                 text_in(catalogue_amenities(catalogue)[i].name, html->lang)));
+        }
+    }
+}
+
 void request_put_outcome(const struct request_view *view)
 {
     struct html *html = view->html;
@@ -126,6 +147,11 @@ void request_put_outcome(const struct request_view *view)
     } else if (say_own_outcome(view) != nullptr) {
         html_outcome(html, "good", say_own_outcome(view));
     } else {
+        bool has_replied = session->outcome == OUTCOME_DONE &&
+                           str_equal(session->outcome_word, op_kind_word(OP_REPLY));
         page_outcome(html, session, view->details);
+        if (has_replied) {
+            put_reported_amenity(view);
+        }
     }
 }
