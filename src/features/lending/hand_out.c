@@ -55,7 +55,7 @@ static bool may_repeat_number(const struct application *a, const struct supply *
 {
     enum { RETRY_S = 10 * MINUTE_S };
     if (!supply->is_signed) {
-        return day_of_instant(at) == day_of_instant(a->judged_at) || desk_loan_is_its(a);
+        return day_of_instant(at) == day_of_instant(a->judged_at);
     }
     return a->judged_at - at <= RETRY_S || card_is_key(a->envelope->contact) ||
            a->body.helper[0] != '\0';
@@ -120,6 +120,39 @@ static struct supply_facts gather(struct application *a, const struct supply *su
         query_end(query);
     }
     return facts;
+}
+
+int64_t hand_out_find_last(struct store *store, const struct supply *supply,
+                           const struct op_id *refused)
+{
+    struct holder holder = {};
+    struct query *query = db_query(store->db,
+                                   "SELECT e.contact, o.n, o.judged_at FROM op o"
+                                   " JOIN envelope e ON e.op = o.n WHERE o.id = ?1",
+                                   "b", refused->bytes, sizeof refused->bytes);
+    size_t len = 0;
+    const void *stored = query_next(query) ? query_blob(query, 0, &len) : nullptr;
+    if (stored == nullptr || len != HASH_SIZE) {
+        query_end(query);
+        return 0;
+    }
+    unsigned char contact[HASH_SIZE];
+    memcpy(contact, stored, sizeof contact);
+    int64_t before = query_int(query, 1), last = 0;
+    struct supply_days days =
+        supply_period(&supply->terms, supply->terms.per, day_of_instant(query_int(query, 2)));
+    query_end(query);
+    card_find_holder(store, contact, &holder);
+    for (size_t i = 0; i < holder.n; i++) {
+        int64_t op =
+            db_int(store->db, 0,
+                   "SELECT coalesce(max(h.op), 0) FROM envelope e JOIN hand_out h ON h.op = e.op"
+                   " WHERE e.contact = ?1 AND h.grp = ?2 AND h.at >= ?3 AND h.op < ?4",
+                   "bsii", holder.keys[i], (size_t)HASH_SIZE, supply->article.group,
+                   instant_of_day(days.first, 0), before);
+        last = op > last ? op : last;
+    }
+    return last;
 }
 
 static void judge_by_terms(struct application *a, const struct asked *asked)

@@ -25,6 +25,14 @@ enum { HAND_OUT_WAITS_S = 30 };
 /* Whether they may take it. Without a clock only the time is left to the hub. */
 bool hand_out_is_given(const struct verdict *verdict);
 
+struct op_id;
+struct store;
+struct supply;
+/* Hub: returns the row of the last hand-out that used the share for which the op `refused` asked by
+ * a phone number. It may be a card's, or another station's. Returns 0 if there is none any more. */
+int64_t hand_out_find_last(struct store *store, const struct supply *supply,
+                           const struct op_id *refused);
+
 struct application;
 /* Removes the hand-out that the op in this row made, so that it counts for no quota and no figure.
  * Its items return to the stock, unless staff have counted since. */

@@ -215,8 +215,8 @@ struct description describe_hand_out(const struct describer *by, const struct su
     describe_empty_desk(by, supply, &out);
     add_facts(by, supply, &out);
     if (by->read_on == READ_ON_KIOSK) {
-        const char *take =
-            say(by, MSG_SUPPLY_TAKE, describe_amount(by, article, supply->terms.each));
+        const char *take = say(by, supply->is_signed ? MSG_SUPPLY_TAKE : MSG_SUPPLY_TAKE_NOW,
+                               describe_amount(by, article, supply->terms.each));
         description_add_action(
             &out, (struct description_action){"submit", take, "check", {.kind = LEADS_ON}, true});
     } else {

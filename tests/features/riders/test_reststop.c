@@ -11,6 +11,7 @@
 #include "core/pages/ledger.h"
 #include "core/store/body.h"
 #include "core/store/records/query.h"
+#include "features/lending/content.h"
 #include "features/lending/hand_out.h"
 #include "features/lending/receipts.h"
 #include "features/lending/shelf.h"
@@ -109,7 +110,12 @@ static void test_quota(struct world *world)
     heard(world, say(world, 0, OP_CARD, "{\"card\":\"aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa\"}", 7));
     CHECK_STR(heard(world, say(world, 0, OP_HAND_OUT, ASKED, 'a')), "none");
     expect_shelf(world, "short"); /* At one a day, the other two do not last a week. */
-    CHECK_STR(heard(world, say(world, 1, OP_HAND_OUT, ASKED, 7)), "quota");
+    struct op_id refused = say(world, 1, OP_HAND_OUT, ASKED, 7);
+    CHECK_STR(heard(world, refused), "quota");
+    struct store *hub = world->hub.store;
+    CHECK_INT(
+        hand_out_find_last(hub, catalogue_find_supply(store_catalogue(hub), "gloves"), &refused),
+        world_int(hub, "SELECT op FROM hand_out"));
     heard(world, say(world, 1, OP_CARD, "{\"card\":\"bbbbbbbbbbbbbbbbbbbbbbbbbbbbbbbb\"}", 7));
     CHECK_STR(heard(world, say(world, 1, OP_HAND_OUT, ASKED, 'b')), "quota");
     world->clock.wall += DAY_S;

@@ -373,6 +373,14 @@ class OwnDay(Station):
         self.assertEqual(self.count("hand_out"), 0)
         self.assertIn("发了一份防寒手套", text(give()))
 
+        there = Client(self.hub.port)
+        there.sign_in(self.hub.ctl("staff", "add", "--id", "zhou", "--name", "zhou", "--role",
+                                   "officer", "--station", "riverside"))
+        refused = there.fill(there.get("/counter/shelf?group=glove"), "phone", phone=PHONE,
+                             move="give")
+        self.assertRegex(text(refused), "上次登记是.*（梧桐里.*）.*请那个站先撤销")
+        self.assertNotIn("take_back", text(refused))
+
         self.chen.fill(self.chen.get("/counter/shelf?group=coat"), "group", move="name")
         row, = self.hub.rows("SELECT body FROM content WHERE id = 'raincoats'")
         self.assertIn('"scanned"', row["body"])

@@ -67,6 +67,30 @@ class TrueWords(test_programmes.StationTest):
         labels = text(self.client.get("/counter/shelf/labels?numbers=3"))
         self.assertEqual(("充电宝 3 号" in labels, "打气筒 3 号" in labels), (True, False))
 
+    def test_a_share_that_was_recorded_but_not_taken(self):
+        self.begin(stations.REST_STOP)
+        self.manager.publish(self.edit("supply/new", {
+            "f.name": "暖冬礼包", "f.line": "服务台", "f.count": "50", "f.unit": "份",
+            "f.quota.times": "1", "f.until": "2027-01-15", "f.homes.rider": "1"}))
+        (name, gift), = (one for one in self.read_objects().items() if one[1].get("count") == 50)
+        self.kiosk, phone = self.own.start_kiosk(), "13800000102"
+        page = self.tap("menu.supplies", "item." + name.partition("/")[2])
+        self.assertEqual(page.node("submit").name, "现在拿走 1 份")
+        self.tap("submit", *("key." + digit for digit in phone), "submit")
+        self.kiosk.wait(lambda tree: "已经记为领过" in tree.text(), "the result")
+        self.stage.clocks.pass_s(24 * 3600)
+        self.client.sign_in(self.own.manager)
+
+        def give():
+            return submit(self.client, self.client.get("/counter/shelf?group=" + gift["group"]),
+                          'name="phone"', {"phone": phone, "move": "give"})
+
+        refused = give()
+        self.assertRegex(text(refused), r"上次登记是 昨天 10:\d\d（\d+ 号机）")
+        submit(self.client, refused, 'value="take_back"', {"move": "take_back"})
+        expect(expect(give(), "发了一份暖冬礼包"), "还剩 49")
+        expect(give(), "（值班台）")
+
     def test_the_centre(self):
         self.begin(stations.CENTRE)
         own = self.own.id

@@ -1,6 +1,8 @@
 /* Lets staff hand out a supply from the lending page: writes the supply's card below the scan
  * field, builds the op, and shows the result. */
 #include "base/str.h"
+#include "core/fleet/name.h"
+#include "core/i18n/msg/counter.h"
 #include "core/i18n/msg/lending.h"
 #include "core/staff/envelope.h"
 #include "core/store/body.h"
@@ -102,38 +104,51 @@ static void end_with_undo(struct lending_place *place, const char *id)
     html_write(html, "</form></footer>\n");
 }
 
-/* Offers to undo the hand-out that used up the share. The verdict has only its collection number,
- * so nothing is offered if two hand-outs of the period have that number. */
-static void put_earlier(struct lending_place *place, const struct supply *supply,
-                        const struct verdict *verdict)
+/* Names the place of the hand-out in this row: another station, or else the desk or a kiosk. */
+static const char *say_where(const struct lending_place *place, int64_t op, const char *station)
+{
+    const struct html *html = &place->html;
+    if (!str_equal(station, place->station->id)) {
+        const struct station *other = catalogue_find_station(place->catalogue, station);
+        return other != nullptr ? text_in(other->name, html->lang) : station;
+    }
+    struct query *row =
+        db_query(store_db(html->store),
+                 "SELECT kiosk FROM op WHERE n = ?1 AND body ->> 'station' IS NULL", "i", op);
+    const char *kiosk = query_next(row) ? arena_strdup(html->arena, query_text(row, 0)) : nullptr;
+    query_end(row);
+    return kiosk != nullptr ? kiosk_name(html->store, html->arena, html->lang, kiosk)
+                            : html_say(html, MSG_COUNTER_TITLE);
+}
+
+/* Says when and where the hand-out in this row was recorded, and how it can be undone. */
+static void put_earlier(struct lending_place *place, int64_t op)
 {
     struct html *html = &place->html;
-    struct supply_days days =
-        supply_period(&supply->terms, supply->terms.per, day_of_instant(verdict->judged_at));
-    struct query *rows = db_query(
-        store_db(html->store),
-        HAND_OUT_SQL
-        " AND h.station = ?1 AND h.grp = ?2 AND h.number = ?3 AND h.at >= ?4 AND h.at <= ?5",
-        "ssiii", place->station->id, supply->article.group, (int64_t)verdict->rank,
-        instant_of_day(days.first, 0), verdict->judged_at);
-    const char *id = nullptr;
-    instant at = 0;
-    int n = 0;
-    for (; query_next(rows); n++) {
-        id = arena_strdup(html->arena, query_text(rows, ENTRY_TARGET));
-        at = query_int(rows, ENTRY_AT);
+    struct query *row = db_query(store_db(html->store), HAND_OUT_SQL " AND h.op = ?1", "i", op);
+    if (!query_next(row)) {
+        return;
     }
-    query_end(rows);
-    if (n == 1 && day_of_instant(place->now) - day_of_instant(at) <= CORRECTION_DAYS) {
-        html_write(html, "<footer><p class=\"grow\">%s</p>",
-                   html_say(html, MSG_DESK_SUPPLY_EARLIER,
-                            text_moment(html->arena, html->lang, at, place->now)));
+    const char *id = arena_strdup(html->arena, query_text(row, ENTRY_TARGET));
+    const char *station = arena_strdup(html->arena, query_text(row, ENTRY_STATION));
+    instant at = query_int(row, ENTRY_AT);
+    query_end(row);
+    html_write(html, "<footer><p class=\"grow\">%s",
+               html_say(html, MSG_DESK_SUPPLY_EARLIER,
+                        text_moment(html->arena, html->lang, at, place->now),
+                        say_where(place, op, station)));
+    if (day_of_instant(place->now) - day_of_instant(at) > CORRECTION_DAYS) {
+        html_write(html, "</p></footer>\n");
+    } else if (!str_equal(station, place->station->id)) {
+        html_write(html, "<br>%s</p></footer>\n", html_say(html, MSG_DESK_SUPPLY_UNDO_THERE));
+    } else {
+        html_write(html, "<br>%s</p>", html_say(html, MSG_DESK_SUPPLY_UNDO_HERE));
         end_with_undo(place, id);
     }
 }
 
-static void put_refusal(struct lending_place *place, const struct verdict *verdict,
-                        const struct supply *supply)
+static void put_refusal(struct lending_place *place, const struct op_id *op,
+                        const struct verdict *verdict, const struct supply *supply)
 {
     struct html *html = &place->html;
     const char *why = say_refusal(html, verdict, supply);
@@ -141,7 +156,7 @@ static void put_refusal(struct lending_place *place, const struct verdict *verdi
     html_outcome(html, "bad", why);
     html_write(html, "</div>\n");
     if (verdict->reason == REASON_QUOTA && supply != nullptr) {
-        put_earlier(place, supply, verdict);
+        put_earlier(place, hand_out_find_last(html->store, supply, op));
     }
 }
 
@@ -185,7 +200,7 @@ void lending_put_hand_out(struct lending_place *place, const char *id)
     bool stands = query_int(row, 2) != 0;
     query_end(row);
     if (verdict.code != VERDICT_ACCEPTED) {
-        put_refusal(place, &verdict, supply);
+        put_refusal(place, &op, &verdict, supply);
     } else if (!stands) {
         html_write(html, "<footer id=\"outcome\"><p role=\"status\">%s %s</p></footer>\n",
                    markup_icon(html, "undo"), html_say(html, MSG_LOAN_DESK_DID_UNDO));

@@ -79,8 +79,13 @@ static void put_given(const struct canvas *canvas, struct column *column,
                       &(struct banner){TONE_YELLOW, "print", T(canvas, MSG_QUEUE_NO_SLIP), NULL});
     }
     supply_put_empty_desk(canvas, column, supply);
-    column_banner(column, &(struct banner){TONE_GOOD, "pin", describe(canvas, supply).value,
-                                           has_slip ? T(canvas, MSG_SUPPLY_SAY_NUMBER) : NULL});
+    const char *hint = nullptr;
+    if (has_slip) {
+        hint = T(canvas, MSG_SUPPLY_SAY_NUMBER);
+    } else if (supply->terms.times > 0) {
+        hint = T(canvas, MSG_SUPPLY_COUNTS_AS_TAKEN);
+    }
+    column_banner(column, &(struct banner){TONE_GOOD, "pin", describe(canvas, supply).value, hint});
 }
 
 static void body(const struct canvas *canvas, struct column *column)
