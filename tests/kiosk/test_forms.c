@@ -331,6 +331,26 @@ static void test_grey_buttons_of_staff(struct world *world)
     CHECK_INT(count_marks(world), marks - 1);
 }
 
+static void test_the_slip_of_a_note_is_headed_by_its_topic(struct world *world)
+{
+    static const char *const topics[][2] = {{"field.topic.repair", "报修"},
+                                            {"field.topic.other", "您托驿站办的事"}};
+    for (size_t i = 0; i < sizeof topics / sizeof topics[0]; i++) {
+        SCOPED_ARENA arena = {};
+        struct slip_data slip = {};
+        scan(world, world_badge);
+        type(world, world_pin);
+        touch(world, "staff.jot");
+        type(world, "LAMP");
+        touch(world, "form.next");
+        touch(world, topics[i][0]);
+        touch(world, "field.how-urgent.usual form.next contact.none submit");
+        CHECK(submission_slip(&world->app, &arena, &slip));
+        CHECK_STR(slip.title, topics[i][1]);
+        CHECK(shows(world, topics[i][1]) && !shows(world, "记一笔"));
+    }
+}
+
 /* Tests that these forms offer only half days after staff are due to contact the resident, which is
  * on Wednesday. The desk is closed on Saturday afternoon. */
 static void test_times_follow_the_contact(struct world *world)
@@ -477,6 +497,7 @@ int main(void)
     static struct world fresh;
     world_open(&fresh, "kiosk-config", &world_measure, 1080, 1920);
     test_grey_buttons_of_staff(&fresh);
+    test_the_slip_of_a_note_is_headed_by_its_topic(&fresh);
     world_close(&fresh);
     static struct world called;
     world_open(&called, "kiosk-config", &world_measure, 1080, 1920);

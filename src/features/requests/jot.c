@@ -5,12 +5,15 @@
 
 #include <jansson.h>
 
+#include "base/scope.h"
 #include "base/str.h"
 #include "base/utf8.h"
+#include "core/content/catalogue/discreet.h"
 #include "core/content/catalogue/field_range.h"
 #include "core/content/catalogue/filed_option.h"
 #include "core/domain/member.h"
 #include "core/i18n/msg/jobs.h"
+#include "core/i18n/msg/work_orders.h"
 #include "core/i18n/text.h"
 #include "core/staff/member.h"
 #include "core/store/body.h"
@@ -94,13 +97,33 @@ const struct field *jot_find_topic_field(const struct request_kind *form)
     return NULL;
 }
 
-struct text jot_find_topic(struct store *store, const json_t *filing, struct arena *arena)
+static struct text name_topic(const struct request_kind *form, const json_t *filing,
+                              struct arena *arena)
 {
-    const struct field *field =
-        jot_find_topic_field(retired_find_request(store, row_text(filing, "request"), arena));
+    const struct field *field = jot_find_topic_field(form);
     const char *id = field != NULL ? row_text(json_object_get(filing, "fields"), field->id) : "";
     return id[0] == '\0' || str_equal(id, "other") ? (struct text){"", ""}
                                                    : filed_option_name(filing, field, id, arena);
+}
+
+struct text jot_find_topic(struct store *store, const json_t *filing, struct arena *arena)
+{
+    return name_topic(retired_find_request(store, row_text(filing, "request"), arena), filing,
+                      arena);
+}
+
+struct filing_subject jot_read_subject(const struct catalogue *catalogue,
+                                       const struct request_kind *form, const json_t *filing)
+{
+    SCOPED_ARENA arena = {};
+    struct filing_subject subject = filing_read_subject(catalogue, form, filing);
+    bool is_noted = form != nullptr && form->visitors == 0 && !request_is_discreet(catalogue, form);
+    for (enum lang lang = 0; is_noted && lang < LANG_COUNT; lang++) {
+        const char *topic = text_in(name_topic(form, filing, &arena), lang);
+        (void)str_copy(subject.heading[lang], FILING_NAME_SIZE,
+                       topic[0] != '\0' ? topic : text_get(lang, MSG_NOTED_CALL_HEADING));
+    }
+    return subject;
 }
 
 const char *jot_say_author(struct store *store, const json_t *filing, instant filed_at,

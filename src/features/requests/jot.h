@@ -17,6 +17,7 @@
 #include "core/domain/op.h"
 #include "core/domain/phone.h"
 #include "core/domain/verdict.h"
+#include "core/store/records/filing.h"
 #include "core/store/store.h"
 
 struct json_t;
@@ -57,6 +58,11 @@ const char *jot_cut_words(const struct json_t *person, struct arena *arena);
 const struct field *jot_find_topic_field(const struct request_kind *form);
 /* The topic that the note's author has chosen, which is not personal; or an empty text. */
 struct text jot_find_topic(struct store *store, const struct json_t *filing, struct arena *arena);
+/* Reads any request's heading and fee, as filing_read_subject does. A note is headed by its topic,
+ * because the name of the staff's own form means nothing to a resident. */
+struct filing_subject jot_read_subject(const struct catalogue *catalogue,
+                                       const struct request_kind *form,
+                                       const struct json_t *filing);
 /* The title of a note for staff who may not read it: its topic, who noted it down, and when.
  * `filing` is the body of its op. */
 const char *jot_say_author(struct store *store, const struct json_t *filing, instant filed_at,

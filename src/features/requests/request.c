@@ -8,7 +8,6 @@
 #include "core/content/catalogue/working_time.h"
 #include "core/domain/request_sql.h"
 #include "core/i18n/msg/common.h"
-#include "core/i18n/msg/work_orders.h"
 #include "core/staff/member.h"
 #include "core/staff/owner.h"
 #include "core/staff/right.h"
@@ -525,15 +524,7 @@ static void put_subject(struct store *store, const char *kind, const char *body,
     struct arena arena = {0};
     json_t *filing = json_loads(body, 0, NULL);
     const struct request_kind *form = retired_find_request(store, kind, &arena);
-    struct filing_subject subject =
-        filing_read_subject(store_catalogue_locked(store), form, filing);
-    /* The name of the staff's own form means nothing to a resident. */
-    bool is_noted = form != NULL && form->visitors == 0 && !retired_is_discreet(store, true, kind);
-    for (enum lang lang = 0; is_noted && lang < LANG_COUNT; lang++) {
-        const char *topic = text_in(jot_find_topic(store, filing, &arena), lang);
-        str_copy(subject.heading[lang], FILING_NAME_SIZE,
-                 topic[0] != '\0' ? topic : text_get(lang, MSG_NOTED_CALL_HEADING));
-    }
+    struct filing_subject subject = jot_read_subject(store_catalogue_locked(store), form, filing);
     filing_put_subject(&subject, out);
     json_decref(filing);
     arena_fini(&arena);

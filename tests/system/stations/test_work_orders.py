@@ -127,6 +127,7 @@ class Orders(Centre):
             self.assertNotRegex(words, "工作日内联系|办好的期限从这时算起")
         self.assertNotIn("记一笔", self.residents_page(ticket))
         self.assertIn("报修", self.residents_page(ticket))
+        self.assertIn("<h2>报修</h2>", text(self.zhao.get("/counter/slip/" + ticket)))
         self.note(self.zhao, "楼道灯坏了")
         for typed in "sg2027-0112", "0112", "12345":
             found = search(self.qian, typed).partition('class="card results"')[2]

@@ -9,6 +9,7 @@
 #include "core/i18n/msg/common.h"
 #include "core/i18n/msg/neighbours.h"
 #include "core/store/records/filing.h"
+#include "features/requests/jot.h"
 #include "features/wall/answered.h"
 #include "features/wall/content.h"
 #include "kiosk/layout/answers.h"
@@ -37,7 +38,7 @@ struct filing_subject asked_read_subject(const struct app *app)
     json_t *filing = json_pack("{ss so? so?}", "posting", intent->file.posting, "fields",
                                json_loads(intent->file.fields, 0, NULL), "shown",
                                json_loads(intent->file.shown, 0, NULL));
-    struct filing_subject subject = filing_read_subject(
+    struct filing_subject subject = jot_read_subject(
         app->setup.catalogue, catalogue_find_request(app->setup.catalogue, intent->file.request),
         filing);
     json_decref(filing);
