@@ -141,6 +141,53 @@ static void test_an_errand_leads_to_its_appointment(struct both *both)
     }
 }
 
+static int count_on_slip(struct world *world, const char *words)
+{
+    SCOPED_ARENA arena = {};
+    SCOPED_BUF text = {};
+    struct slip_data slip = {};
+    struct draw_list paper = {};
+    CHECK(submission_slip(&world->app, &arena, &slip));
+    slip_layout(&slip, SLIP_PAPER_80, &world_measure, &arena, &paper);
+    dump_page(nullptr, &paper, &text);
+    int n = 0;
+    for (const char *at = text.data; (at = strstr(at, words)) != nullptr; at++) {
+        n++;
+    }
+    return n;
+}
+
+/* An errand that lists no papers gives the desk's number in a sentence, and one that does has it
+ * only at the foot. At night the slip also has the duty phone. */
+static void test_an_errands_slip_has_the_desks_number_once(struct both *both)
+{
+    static const char *const cards[] = {
+        "{\"card\":{\"where\":\"青禾路\",\"checked\":\"2026-11-20\"}}",
+        "{\"card\":{\"where\":\"青禾路\",\"bring\":\"身份证\",\"checked\":\"2026-11-20\"}}"};
+    for (size_t i = 0; i < 2 * sizeof cards / sizeof cards[0]; i++) {
+        bool is_night = i >= sizeof cards / sizeof cards[0];
+        set_time(&both->world, WORLD_NOW + 2 * DAY_S + (is_night ? 8 * HOUR_S : 0));
+        change_errand(both, cards[i % 2]);
+        touch(&both->world, "policy.print");
+        CHECK_INT(count_on_slip(&both->world, "000-0101"), 1);
+        CHECK_INT(count_on_slip(&both->world, "000-0102"), is_night);
+    }
+}
+
+static void test_a_workers_mobile_number_is_grouped(struct both *both)
+{
+    world_publish_changed(&both->world, CONTENT, "grid", "g1",
+                          "{\"steward_phone\":\"13800376021\"}");
+    open_both(both, SCREEN_PAGE, CONTENT_PAGE, "grids");
+    CHECK(phone_shows(&both->phone, "138 0037 6021") &&
+          phone_shows(&both->phone, "tel:13800376021"));
+    touch(&both->world, "policy.print");
+    CHECK(prints(&both->world, "138 0037 6021"));
+    begin(&both->world, SCREEN_STEWARD, "fangji");
+    touch(&both->world, "steward.print");
+    CHECK(shows(&both->world, "138 0037 6021") && prints(&both->world, "138 0037 6021"));
+}
+
 static void test_the_house_and_the_name_are_one_link(struct both *both)
 {
     get(both, "");
@@ -162,6 +209,8 @@ int main()
     test_an_errand_that_only_refers_is_not_printed(&both);
     test_an_errand_leads_to_its_appointment(&both);
     test_the_house_and_the_name_are_one_link(&both);
+    test_a_workers_mobile_number_is_grouped(&both);
+    test_an_errands_slip_has_the_desks_number_once(&both);
     phone_close(&both.phone);
     world_close(&both.world);
     return check_done();

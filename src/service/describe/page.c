@@ -95,10 +95,14 @@ static void add_workers(const struct describer *by, struct description *descript
     for (const struct grid_worker *one = workers; one < workers + n; one++) {
         bool is_unanswered =
             desk.is_unanswered && one->hours[0] == '\0' && str_equal(one->phone, desk.number);
+        /* The station's own number is shown everywhere as its manager wrote it. */
+        const char *phone = str_equal(one->phone, by->station->phone)
+                                ? one->phone
+                                : text_phone_written(by->arena, one->phone);
         description_add(by, description,
                         (struct description_line){
                             SAYS_ANSWER, .label = one->estates,
-                            .value = arena_printf(by->arena, "%s\n%s", one->name, one->phone),
+                            .value = arena_printf(by->arena, "%s\n%s", one->name, phone),
                             .note = is_unanswered ? say(by, MSG_HOURS_PHONE_LATER) : one->hours,
                             .to = {LEADS_TO_CALL, .id = one->phone}});
     }

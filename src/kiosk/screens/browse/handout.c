@@ -4,6 +4,7 @@
 
 #include "base/str.h"
 #include "base/utf8.h"
+#include "core/i18n/msg/alarms.h"
 #include "core/i18n/msg/editor.h"
 #include "core/i18n/msg/errands.h"
 #include "core/i18n/msg/kiosk.h"
@@ -186,6 +187,22 @@ static void fill_parts(const struct canvas *canvas, const struct handout *handou
     }
 }
 
+/* Returns the phone numbers for the foot of a slip whose texts are filled in. If one of the texts
+ * has the desk's number, the foot has only a different number that is answered now. */
+static struct slip_field make_foot(const struct canvas *canvas, const struct slip_data *slip)
+{
+    const char *desk = station_of(canvas->app)->phone;
+    const struct desk_phone now = desk_phone(canvas->app);
+    for (size_t i = 0; i < SLIP_ASKED_MAX; i++) {
+        if (slip->asked[i].text != nullptr && strstr(slip->asked[i].text, desk) != nullptr) {
+            return str_equal(now.number, desk)
+                       ? (struct slip_field){}
+                       : (struct slip_field){T(canvas, MSG_SOS_DUTY_PHONE), now.number};
+        }
+    }
+    return (struct slip_field){T(canvas, MSG_SLIP_PHONE), slip_phone_words(canvas)};
+}
+
 bool handout_fill_slip(const struct canvas *canvas, const struct handout *handout,
                        struct slip_data *out)
 {
@@ -200,7 +217,6 @@ bool handout_fill_slip(const struct canvas *canvas, const struct handout *handou
                                     : slip_place_words(arena, canvas->lang, handout->name),
         .warning = handout->caveat,
         .has_answers_first = handout->facts_len > 0,
-        .phone = {T(canvas, MSG_SLIP_PHONE), slip_phone_words(canvas)},
         .uses_title = handout->facts_len > 0 ? nullptr : T(canvas, MSG_SHARE_DESK_KNOWS),
         .printed_at = slip_printed_at(canvas),
     };
@@ -208,13 +224,7 @@ bool handout_fill_slip(const struct canvas *canvas, const struct handout *handou
         out->link = (struct slip_field){T(canvas, MSG_SHARE_ON_PHONE), handout->link};
     }
     fill_parts(canvas, handout, out);
-    for (size_t i = 0; i < SLIP_ASKED_MAX && out->phone.text != nullptr; i++) {
-        if (out->asked[i].text != nullptr &&
-            strstr(out->asked[i].text, out->phone.text) != nullptr) {
-            /* One of the slip's texts already contains this phone number. */
-            out->phone = (struct slip_field){};
-        }
-    }
+    out->phone = make_foot(canvas, out);
     return true;
 }
 
