@@ -46,6 +46,13 @@ class OneAnswer(test_programmes.StationTest):
             self.assertRegex(self.search_phone(words), "漏水.{1,4}下水", words)
         self.assertNotIn("Use Small repairs", str(self.read_objects()))
 
+    def a_phone_speaks_neither_of_slips_nor_of_residents(self):
+        home, forms = "/S/" + self.own.id, "/R/" + self.own.id
+        links = set(re.findall(forms + r"/[\w-]+", text(self.resident.get(forms))))
+        self.assertTrue(links)
+        for path in home, home + "/services", home + "/activities", forms, *links:
+            self.assertNotRegex(text(self.resident.get(path)), "小票|居民", path)
+
     def a_wall_links_its_form(self):
         self.start("pages.topics", {"f.pages.topics." + key: value for key, value in (
             ("days", "wed"), ("hours", "10:00-12:00"), ("where", "东屋"))})
@@ -66,6 +73,7 @@ class OneAnswer(test_programmes.StationTest):
     def test_the_rest_stop(self):
         self.begin_with_phones(stations.REST_STOP)
         for step in (self.a_notice_with_emoji_gets_one_warning, self.a_phone_finds_the_hours,
+                     self.a_phone_speaks_neither_of_slips_nor_of_residents,
                      self.a_lawyer_brings_no_phone_lessons, self.a_leak_has_one_answer,
                      self.a_wall_links_its_form, self.english_does_not_turn_the_kiosk_chinese):
             with self.subTest(step.__name__):
