@@ -198,6 +198,16 @@ static void test_a_station_says_that_it_names_no_worker(struct world *world)
     CHECK(!has(world, "steward.find") && shows(world, "还没公布"));
 }
 
+static void test_a_facility_leads_with_its_answer(struct world *world)
+{
+    begin(world, SCREEN_AMENITY, "toilet");
+    const struct draw_list *list = app_frame(&world->app);
+    const struct draw_cmd *broken = draw_find_id(list, "say.broken");
+    CHECK(broken != nullptr && broken->node.trait != TRAIT_FILLED &&
+          broken->box.w < list->window.w / 2);
+    CHECK(find_size(world, "大厅右手边") > find_size(world, "坏了"));
+}
+
 static bool lists_monday(struct world *world)
 {
     const struct draw_list *list = app_frame(&world->app);
@@ -225,6 +235,7 @@ int main(void)
     text_init();
     world_open(&world, "kiosk-config", &world_measure, 1080, 1920);
     test_later_weeks(&world);
+    test_a_facility_leads_with_its_answer(&world);
     test_an_estate_alone_is_kept(&world);
     test_an_earlier_number_stays_masked(&world);
     test_a_policy_prints_without_questions(&world);

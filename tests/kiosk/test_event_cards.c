@@ -4,19 +4,6 @@
 #include "kiosk/visitor.h"
 #include "service/public/short_code.h"
 
-/* Returns the font size in pixels of the largest line of text that contains these words, or 0. */
-static int find_size(struct world *world, const char *words)
-{
-    const struct draw_list *list = app_frame(&world->app);
-    int px = 0;
-    for (const struct draw_cmd *cmd = list->cmds; cmd < list->cmds + list->n; cmd++) {
-        if (cmd->kind == DRAW_TEXT && strstr(cmd->text.utf8, words) && cmd->text.font.px > px) {
-            px = cmd->text.font.px;
-        }
-    }
-    return px;
-}
-
 static bool has_cover(struct world *world)
 {
     const struct draw_list *list = app_frame(&world->app);
@@ -203,6 +190,57 @@ static void test_the_result_names_a_party_of_one(struct world *world)
     CHECK(find_size(world, "1 位") > 0);
 }
 
+static int find_top(struct world *world, const char *words)
+{
+    const struct draw_list *list = app_frame(&world->app);
+    for (const struct draw_cmd *cmd = list->cmds; cmd < list->cmds + list->n; cmd++) {
+        if (cmd->kind == DRAW_TEXT && strstr(cmd->text.utf8, words)) {
+            return cmd->box.y;
+        }
+    }
+    return -1;
+}
+
+static void test_a_daily_event_begins_with_its_time_and_price(struct world *world)
+{
+    begin(world, SCREEN_SERVICE, "haircut");
+    app_go(&world->app, SCREEN_SERIES, "half-past-four");
+    int weekly_y = find_top(world, "都来");
+    int time_y = find_top(world, "16:30"), price_y = find_top(world, "免费");
+    CHECK(time_y > 0 && time_y < weekly_y && price_y > 0 && price_y < weekly_y);
+}
+
+static void test_a_reprint_moves_nothing(struct world *world)
+{
+    begin(world, SCREEN_SESSION, "calligraphy.2026-12-05");
+    touch(world, "session.book contact.none submit");
+    const struct intent_answer booked = world->app.visit.submission.answer;
+    scan(world, booked.qr);
+    int time_y = find_top(world, "12月5"), button_y = find_top(world, "再打一张");
+    touch(world, "print.again");
+    CHECK(time_y > 0 && button_y > 0 && shows(world, "请取走小票"));
+    CHECK_INT(find_top(world, "12月5"), time_y);
+    CHECK_INT(find_top(world, "再打一张"), button_y);
+}
+
+/* Expects the page of a booking, whose bar has two buttons. */
+static void test_a_tickets_labels_keep_clear_of_the_edges(struct world *world)
+{
+    constexpr int CLEAR_PX = 16;
+    touch(world, "nav.large");
+    const struct draw_list *list = app_frame(&world->app);
+    const struct draw_cmd *button = draw_find_id(list, "ticket.cancel");
+    int lines = 0;
+    for (const struct draw_cmd *cmd = list->cmds; button && cmd < list->cmds + list->n; cmd++) {
+        if (cmd->kind == DRAW_TEXT && !box_is_empty(box_intersect(cmd->box, button->box))) {
+            CHECK(cmd->box.x >= button->box.x + CLEAR_PX &&
+                  cmd->box.x + cmd->box.w <= button->box.x + button->box.w - CLEAR_PX);
+            lines++;
+        }
+    }
+    CHECK_INT(lines, 1);
+}
+
 int main(void)
 {
     static struct world world;
@@ -226,6 +264,9 @@ int main(void)
     world_close(&world);
     world_open(&world, "kiosk-config", &world_measure, 1080, 1920);
     test_the_result_names_a_party_of_one(&world);
+    test_a_daily_event_begins_with_its_time_and_price(&world);
+    test_a_reprint_moves_nothing(&world);
+    test_a_tickets_labels_keep_clear_of_the_edges(&world);
     world_close(&world);
     test_few_events_fill_the_page(1080, 1920);
     test_few_events_fill_the_page(1920, 1080);

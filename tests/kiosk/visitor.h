@@ -55,6 +55,19 @@ static inline bool shows(struct world *world, const char *words)
     return lists(app_frame(&world->app), words);
 }
 
+/* Returns the font size in pixels of the largest line of text that contains these words, or 0. */
+static inline int find_size(struct world *world, const char *words)
+{
+    const struct draw_list *list = app_frame(&world->app);
+    int px = 0;
+    for (const struct draw_cmd *cmd = list->cmds; cmd < list->cmds + list->n; cmd++) {
+        if (cmd->kind == DRAW_TEXT && strstr(cmd->text.utf8, words) && cmd->text.font.px > px) {
+            px = cmd->text.font.px;
+        }
+    }
+    return px;
+}
+
 static inline bool prints(struct world *world, const char *words)
 {
     SCOPED_ARENA arena = {};

@@ -269,7 +269,7 @@ class Files(GuideTest):
                              (write_csv([("事项名称", "低保"), ("申请材料", "证"), ("办理地点", "一楼")]),
                               "一行一个事项"),
                              (sample(1)[:3000], "已损坏"), (b"", "没有可以导入的事项"),
-                             (make_list(1) + b"1,a\r\n" * 100_000, "行太多"),
+                             (make_list(1) + (b"1," + b"a" * 32 + b"\r\n") * 100_000, "行太多"),
                              (make_list(1000) + "0,甲,多一项\r\n".encode(), "最多导入 1000 项")):
             self.assertIn(cause, read_words(self.guide.preview(table)))
         self.assertEqual(self.guide.read_loaded(), {})

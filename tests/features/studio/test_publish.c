@@ -63,6 +63,7 @@ static void test_published_and_back(void)
     CHECK(station_answer(world, 0));
     world_settle(world);
     CHECK(editor_reads(li, "9:00 已更新") && editor_reads(li, "还没更新"));
+    CHECK(editor_reads(li, "正在更新 1 台") && !editor_reads(li, "台没更新"));
     station_settle(world);
     CHECK(!editor_reads(li, "还没更新"));
     CHECK_STR(station_tiles(world, 1, "demo"),

@@ -389,6 +389,26 @@ static void test_widths(void)
     }
 }
 
+static void test_a_label_is_nearer_to_its_own_text(void)
+{
+    const struct slip_data data = {
+        .title = "Permit", .asked = {{"Bring", "ID card\nPhoto"}, {"Where", "Hall\nWindow 2"}}};
+    struct arena arena = {};
+    struct draw_list list = {};
+    struct box boxes[4] = {};
+    size_t n = 0;
+    slip_layout(&data, SLIP_PAPER_58, &measure, &arena, &list);
+    for (const struct draw_cmd *cmd = nullptr; (cmd = draw_next_node(&list, cmd)) != nullptr;) {
+        const char *id = cmd->node.id != nullptr ? cmd->node.id : "";
+        if (n < 4 && (strcmp(id, "slip.question") == 0 || strcmp(id, "slip.answer") == 0)) {
+            boxes[n++] = cmd->box;
+        }
+    }
+    CHECK_INT((int64_t)n, 4);
+    CHECK(boxes[2].y - (boxes[1].y + boxes[1].h) > boxes[3].y - (boxes[2].y + boxes[2].h));
+    arena_fini(&arena);
+}
+
 int main(void)
 {
     text_init();
@@ -410,6 +430,7 @@ int main(void)
     test_facts_are_whole(false);
     test_facts_are_whole(true);
     test_no_orphans();
+    test_a_label_is_nearer_to_its_own_text();
     test_languages();
     return check_done();
 }

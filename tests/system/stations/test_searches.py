@@ -92,6 +92,16 @@ class SearchesTest(StageTest):
             pages = pathlib.Path(searcher.content, searcher.own.id, "pages.yaml").read_text("utf-8")
             self.assertEqual(len(re.findall("(?m)^ +card:", pages)), len(errands))
 
+    def test_errands_name_what_would_waste_a_journey(self):
+        cards = {one["id"]: str(one["card"]) for one in ERRANDS}
+        for errand, words in (("residence", "住满半年.*每住满一年的前一个月内"),
+                              ("passport", "未满 16 周岁另带：监护人的身份证、监护关系的证明"),
+                              ("driving-licence", "身体条件证明"),
+                              ("unpaid-wages", "一年从离职那天算起"),
+                              ("marriage", "第 31 到 60 天，两人再一起去"),
+                              ("maternity", "配偶没有工作的")):
+            self.assertRegex(cards[errand], words)
+
     def test_no_errand_has_an_amount_or_a_date(self):
         for errand in ERRANDS:
             self.assertNotRegex(str(errand), r"\d ?(元|yuan)|checked")

@@ -234,6 +234,9 @@ class LooksTest(PageTest):
             self.look(name)
         self.assertEqual(self.list_all("#editor > footer", "getComputedStyle(one).position"),
                          ["static"])
+        self.open("/new")
+        self.assertEqual(self.list_all(".intake form > footer", "getComputedStyle(one).position"),
+                         ["static"])
 
     def an_empty_box_stops_complaining(self):
         browser = self.browser
