@@ -28,6 +28,13 @@ def as_it_is():
     pass
 
 
+def blur(text):
+    """Removes the numbers that can change between two readings: the hub may use some of its
+    reserved space, and the clock may reach the next minute."""
+    text = re.sub(r"(clock shows|时钟显示) [\d-]+ \d\d:\d\d", r"\1", text)
+    return re.sub(r"\d+ ?M", "M", text)
+
+
 class TableTest(PageTest):
     def add_manager(self, hub, station="demo"):
         self.hub = hub
@@ -90,9 +97,7 @@ class TableTest(PageTest):
                     % (series, found["subject"], found["station"], LEVELS[case.level])}
         shown = {place: self.read_place(place) for place in case.places}
         for place, text in shown.items():
-            # Numbers of megabytes are ignored, because the hub may use some of its reserved space
-            # between two readings.
-            self.assertIn(*(re.sub(r"\d+ ?M", "M", one) for one in (expected[place], text)), place)
+            self.assertIn(blur(expected[place]), blur(text), place)
         if "page" in shown:
             self.assertNotRegex(words, "[a-z]+ [a-z]+", "English belongs behind the label")
             if case.check in ("hub", "journal"):
@@ -105,4 +110,4 @@ class TableTest(PageTest):
         wait_until(lambda: not is_shown(), "the end of " + series)
         self.assertIsNone(self.find(case.check, case.trouble))
         for place in case.places:
-            self.assertNotIn(expected[place], self.read_place(place), place)
+            self.assertNotIn(blur(expected[place]), blur(self.read_place(place)), place)
