@@ -176,13 +176,17 @@ bool member_find_badge(struct store *store, const char *hash, struct member *out
 static size_t list_accounts(struct store *store, const char *station, const char *outsiders,
                             struct member *out, size_t max)
 {
+#define LISTED                                                                                     \
+    " WHERE (?1 = '' OR station IN('', ?1))"                                                       \
+    " AND CASE WHEN " MEMBER_IS_STAFF_SQL " THEN '' ELSE role END = ?2"
+    if (max == 0) {
+        return (size_t)db_int(store->db, 0, "SELECT count(*) FROM member" LISTED, "ss", station,
+                              outsiders);
+    }
     size_t n = 0;
     struct query *query =
-        db_query(store->db,
-                 MEMBER_COLUMNS " WHERE (?1 = '' OR station IN('', ?1))"
-                                " AND CASE WHEN " MEMBER_IS_STAFF_SQL " THEN '' ELSE role END = ?2"
-                                " ORDER BY is_active DESC, name, id",
-                 "ss", station, outsiders);
+        db_query(store->db, MEMBER_COLUMNS LISTED " ORDER BY is_active DESC, name, id", "ss",
+                 station, outsiders);
     while (query_next(query)) {
         if (n < max) {
             read_row(query, &out[n]);

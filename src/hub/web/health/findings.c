@@ -17,7 +17,7 @@
 static const char *name_who_may_download(const struct turn *turn, const struct html *html)
 {
     struct member *all = nullptr;
-    size_t accounts = member_list_all(turn->store, "", html->arena, &all), n = 0;
+    size_t accounts = member_list_all(turn->store, turn->member.station, html->arena, &all), n = 0;
     const char **names = arena_array(html->arena, accounts, sizeof *names);
     for (size_t i = 0; i < accounts; i++) {
         if (all[i].is_active && admin_may_download(turn->store, &all[i])) {
