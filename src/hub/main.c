@@ -1,11 +1,13 @@
 /* yizhan-hub: wiring, and the wait for a signal. */
 #include <limits.h>
+#include <malloc.h>
 #include <semaphore.h>
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
+#include <unistd.h>
 
 #include "base/crash.h"
 #include "base/crash_file.h"
@@ -531,6 +533,9 @@ int main(int argc, char **argv)
     if (parsed != OPTIONS_OK) {
         return parsed == OPTIONS_DONE ? EXIT_SUCCESS : EXIT_USAGE;
     }
+    /* More heaps than processors save no waiting, and each keeps the most that its thread has ever
+     * needed. */
+    (void)mallopt(M_ARENA_MAX, (int)sysconf(_SC_NPROCESSORS_ONLN));
     set_signals(&signals);
     umask(077); /* sealed or not, the database is nobody else's business */
     char crashes[PATH_MAX];
