@@ -51,17 +51,21 @@ static int read_kind(const char *name, struct arena *arena)
     return content_kind_parse(arena_strndup(arena, name, strcspn(name, "/")));
 }
 
-static bool has_string(json_t *value, const char *wanted)
+static bool refers_to(json_t *value, const char *id, const char *title)
 {
+    if (json_is_string(value)) {
+        const char *text = json_string_value(value);
+        return str_equal(text, id) || str_equal(text, title);
+    }
     const char *key = nullptr;
     json_t *inner = nullptr;
-    bool has = json_is_string(value) && str_equal(json_string_value(value), wanted);
+    bool has = false;
     json_object_foreach(value, key, inner)
     {
-        has = has || has_string(inner, wanted);
+        has = has || refers_to(inner, id, title);
     }
     for (size_t i = 0; !has && i < json_array_size(value); i++) {
-        has = has_string(json_array_get(value, i), wanted);
+        has = refers_to(json_array_get(value, i), id, title);
     }
     return has;
 }
@@ -102,7 +106,7 @@ json_t *preview_choose_content(const struct preview_request *request, struct are
         }
         bool is_tab = kind == (int)request->kind && is_among(KINDS_WITH_TABS, kind);
         if (is_alone && is_among(KINDS_OFFERED, kind) && !is_tab &&
-            !has_string(object, request->id) && !has_string(object, title)) {
+            !refers_to(object, request->id, title)) {
             json_object_set(offers, name, object);
             continue;
         }
