@@ -188,7 +188,8 @@ static void *keep(struct buf *items, struct arena *arena)
 void timetable_load(struct catalogue *catalogue, const json_t *timelines, struct arena *arena)
 {
     char why[WHY_SIZE];
-    struct loading loading = {catalogue, {arena, "", "", why, sizeof why, false, nullptr}, {0}, {0}};
+    struct loading loading = {
+        catalogue, {arena, "", "", why, sizeof why, false, &catalogue->calendar}, {0}, {0}};
     const char *name = nullptr;
     json_t *timeline = nullptr;
     json_object_foreach((json_t *)timelines, name, timeline)
