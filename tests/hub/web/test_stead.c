@@ -121,7 +121,7 @@ static void test_slip(void)
     char english[sizeof path + sizeof "?lang=en"];
     (void)snprintf(english, sizeof english, "%s?lang=en", path);
     look(&li, english);
-    CHECK(says(&li, "Their place") && says(&li, "Cancel this booking"));
+    CHECK(says(&li, "No place will") && says(&li, "Cancel this booking"));
     look(&li, "?lang=zh");
     str_copy(li.token, sizeof li.token, stranger.token);
     post(&li, "/cancel", fields);
