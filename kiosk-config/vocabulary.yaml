@@ -1336,8 +1336,8 @@ vocabulary:
   - id: message
     offered_as: 留言
     zh: 留言 留话 捎话 留个言 带个话 写给 听不见 聋
-    en: message leave-note deaf speak-english english-speaking english-speaker
-    hints: 耳背 耳朵不好 听不清 english
+    en: message leave-note deaf english speak-english english-speaking english-speaker
+    hints: 耳背 耳朵不好 听不清
 
   # The kiosk itself
   - id: my-tickets
