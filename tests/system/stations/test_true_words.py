@@ -72,9 +72,11 @@ class TrueWords(test_programmes.StationTest):
         self.manager.publish(self.edit("supply/new", {
             "f.name": "暖冬礼包", "f.line": "服务台", "f.count": "50", "f.unit": "份",
             "f.quota.times": "1", "f.until": "2027-01-15", "f.homes.rider": "1"}))
-        (name, gift), = (one for one in self.read_objects().items() if one[1].get("count") == 50)
+        gift, = (one for one in self.read_objects().values() if one.get("count") == 50)
         self.kiosk, phone = self.own.start_kiosk(), "13800000102"
-        page = self.tap("menu.supplies", "item." + name.partition("/")[2])
+        home = self.kiosk.settled()
+        tile, = (one for one in home.ids("menu.") if "暖冬礼包" in home.node(one).name)
+        page = self.tap(tile)
         self.assertEqual(page.node("submit").name, "现在拿走 1 份")
         self.tap("submit", *("key." + digit for digit in phone), "submit")
         self.kiosk.wait(lambda tree: "已经记为领过" in tree.text(), "the result")
@@ -86,7 +88,7 @@ class TrueWords(test_programmes.StationTest):
                           'name="phone"', {"phone": phone, "move": "give"})
 
         refused = give()
-        self.assertRegex(text(refused), r"上次登记是 昨天 10:\d\d（\d+ 号机）")
+        self.assertRegex(text(refused), r"上次登记是 1月12日 周二 10:\d\d（\d+ 号机）")
         submit(self.client, refused, 'value="take_back"', {"move": "take_back"})
         expect(expect(give(), "发了一份暖冬礼包"), "还剩 49")
         expect(give(), "（值班台）")
