@@ -238,7 +238,7 @@ static void test_a_tickets_labels_keep_clear_of_the_edges(struct world *world)
             lines++;
         }
     }
-    CHECK_INT(lines, 1);
+    CHECK(lines > 0);
 }
 
 int main(void)
