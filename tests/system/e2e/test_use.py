@@ -97,15 +97,16 @@ class UseTest(FormTest):
         self.expected[self.today, "seconds", ""] += seconds
         self.stage.clocks.pass_s(seconds)
 
-    def pass_night(self):
+    def pass_night(self, wakes=True):
         """Advances the clock to 10:00 the next morning, with the kiosk running through the
-        night."""
+        night. Waking the kiosk then may take a touch, which counts as its last use."""
         now, ended = self.stage.clocks.now(), self.today
         self.pass_in_service(DAY_S - (now.hour * 3600 + now.minute * 60 + now.second))
         wait_until(lambda: ended not in self.read_open("report"), "the day to end")
         self.pass_in_service(10 * 3600)
         wait_until(lambda: self.read_open("seconds").get(self.today), "the hours to be written")
-        self.wake()
+        if wakes:
+            self.wake()
 
     def restart_hub(self):
         self.hub.start()
@@ -163,9 +164,8 @@ class UseTest(FormTest):
         self.restart_kiosk()
         for _ in range(4):
             self.read_errand()
-        self.pass_night()
-        self.pass_night()
-        self.pass_night()
+        for _ in range(3):
+            self.pass_night(wakes=False)
         del self.expected[self.today, "seconds", ""]
         wait_until(lambda: len(self.hub.report("use", what="seconds")) == 7, "the whole week")
         self.assertEqual(len(self.hub.report("op", kind="use_day", verdict="accepted")), 8)
@@ -216,7 +216,7 @@ class UseTest(FormTest):
     def check_unused(self):
         self.assertNotIn("天没人用", self.get("/counter/admin") + self.get(PAGE))
         self.stage.clocks.pass_s(12 * DAY_S)
-        wait_until(lambda: re.search(r"demo-1\">((?!</li>).)*1[45] 天没人用",
+        wait_until(lambda: re.search(r"demo-1\">((?!</li>).)*15 天没人用",
                                      self.get("/counter/admin"), re.DOTALL), "the warning")
         self.assertIn("天没人用", self.get(PAGE))
 
