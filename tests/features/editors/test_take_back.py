@@ -14,6 +14,7 @@ import stations
 import x11
 from features.editors.test_every_form import Editors, list_changes
 from sampling import IS_SAMPLE
+from stage import wait_until
 from system.upgrade.updating import Manager, read_content
 from system.upgrade.users import expect, read_form, submit, text
 
@@ -80,7 +81,8 @@ class EveryForm(Station):
         before, self.content = self.content, content
         self.assertEqual({name: content.get(name) for name in changed},
                          {name: before.get(name) for name in changed})
-        self.assertTrue(self.read_pixels() == self.pixels, "the home screen has changed")
+        # The kiosk adds its pictures a moment after it has shown the rest of a screen.
+        wait_until(lambda: self.read_pixels() == self.pixels, "the home screen as it was")
 
     def try_tiles(self):
         shown = [one.removeprefix("menu.") for one in self.kiosk.settled().ids("menu.")]
@@ -118,6 +120,7 @@ class EveryForm(Station):
     def try_all(self, answers):
         self.begin(answers)
         self.kiosk = self.own.start_kiosk(size=(768, 1366))
+        wait_until(lambda: len({self.read_pixels() for _ in range(5)}) == 1, "a still screen")
         self.content, self.pixels = read_content(self.hub), self.read_pixels()
         tiles = 0
         for self.menu in self.read_all("menu"):

@@ -108,9 +108,10 @@ class CrashTest(PageTest):
         self.assertIn("这一页暂时打不开", browser.text())
         browser.wait_for(".notice.good")
         self.check_page(browser, "paused")
+        # The compiler's sanitizer library may have no build id.
         self.assertRegex(self.report.read_text(encoding="ascii"),
                          r"\Acrash \d+ SIGILL \d\S+ /counter/ledger/\*\n"
-                         r"(  [0-9a-f]{16,} 0x[0-9a-f]+ \S+\n)+\Z")
+                         r"(  [0-9a-f]{16,} 0x[0-9a-f]+ \S+\n|   0x[0-9a-f]+ libasan\S+\n)+\Z")
         self.assertIn(" counter_show_ledger(", planted.read_source(self.report))
         self.assertIn("/counter/ledger/", self.wait_for_message())
 

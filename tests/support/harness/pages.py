@@ -152,6 +152,7 @@ class Browser(Chromium):
     def find_axe_faults(self, **options):
         """Returns what axe-core finds wrong. A page loads it only once. The elements that pass are
         not described, because that takes much of a check's time."""
+        wait_until(lambda: self.value("document.readyState") != "loading", "the whole page")
         if not self.value("'axe' in window"):
             assert AXE.exists(), "./yizhan test --long fetches axe-core"
             self.run(AXE.read_text(encoding="utf-8") + ";0")
