@@ -61,7 +61,7 @@ static const char *say_times(const struct wording *wording, const struct edit *e
     const char *eve = thing_kind(&edit->thing) == CONTENT_SERIES
                           ? stated_say_eve(edit->now, wording->arena)
                           : nullptr;
-    when = text_in(rhythm_say(wording->arena, nullptr, &times), wording->lang);
+    when = text_in(stated_say_times(wording->copy, edit->now, wording->arena), wording->lang);
     const json_t *dates = json_object_get(json_object_get(edit->now, "repeat"), "dates");
     if (when[0] == '\0' && times.other_hours_len > 0) {
         when = say_sessions(wording, &times);

@@ -91,6 +91,32 @@ static void test_the_first_day_is_a_session(struct office *office)
     }
 }
 
+/* The first Wednesday of this term is in the Spring Festival. */
+#define TERM                                                                                       \
+    "'repeat':{'every':'week','weekdays':['wed'],'from':'2027-02-08','until':'2027-04-30',"        \
+    "'skip_holidays':true}"
+
+static void test_no_text_begins_an_event_on_a_holiday(struct office *office)
+{
+    struct editor *head = &office->head;
+    (void)office_create(office, &office->chief, CONTENT_CALENDAR,
+                        "{'id':'2027','announced':true,'holidays':[{'name':'春节',"
+                        "'from':'2027-02-05','until':'2027-02-13'}]}");
+    const char *event = office_create(office, head, CONTENT_SERIES, "{" CLASS "}");
+    const char *service = add_service(office, "series", event, ",'when':'每周三 9:00–10:00'");
+    office_change(office, head, CONTENT_SERIES, event, TERM);
+    (void)office_publish(office, head);
+    const char *when = catalogue_find_service(read_kiosk(office), service)->facts.when.zh;
+    CHECK(strstr(when, "2月17日起") != nullptr);
+    CHECK_STR(when, catalogue_find_series(read_kiosk(office), event)->facts.when.zh);
+
+    json_t *made = office_json(office, "{" CLASS "}");
+    json_object_update(made, office_json(office, "{" TERM "}"));
+    (void)office_put(office, head, (struct object_change){.kind = CONTENT_SERIES, .object = made});
+    CHECK(review_says(head, "2月17日起"));
+    (void)office_publish(office, head);
+}
+
 static void test_sentences_of_her_own(struct office *office)
 {
     struct editor *head = &office->head;
@@ -243,6 +269,7 @@ int main(void)
     office_open(&office);
     test_an_event_and_its_service(&office);
     test_the_first_day_is_a_session(&office);
+    test_no_text_begins_an_event_on_a_holiday(&office);
     test_sentences_of_her_own(&office);
     test_a_form_and_its_service(&office);
     test_the_choice_of_a_team(&office);

@@ -97,10 +97,8 @@ static bool states_only(const char *written, const char *times)
 
 static void follow_times(const struct change *change, struct follower follower)
 {
-    const struct bookable old_times = stated_read_times(change->was, change->arena),
-                          new_times = stated_read_times(change->now, change->arena);
-    const struct text was = rhythm_say(change->arena, nullptr, &old_times),
-                      now = rhythm_say(change->arena, nullptr, &new_times);
+    const struct text was = stated_say_times(change->before, change->was, change->arena),
+                      now = stated_say_times(change->before, change->now, change->arena);
     if (str_equal(was.zh, now.zh) || !stated_is_same(follower.was, follower.now, "when") ||
         !states_only(json_text(json_object_get(follower.now, "when"), LANG_ZH), was.zh)) {
         return;

@@ -23,6 +23,31 @@ struct bookable stated_read_times(const json_t *object, struct arena *arena)
     return times;
 }
 
+static struct calendar read_holidays(const json_t *copy, struct arena *arena)
+{
+    char why[THING_NAME_SIZE];
+    struct reader reader = {
+        .arena = arena, .kind = "", .id = "", .why = why, .why_size = sizeof why};
+    json_auto_t *list = copy_list(copy, content_kind_word(CONTENT_CALENDAR));
+    size_t n = json_array_size(list);
+    const json_t **years = arena_array(arena, n, sizeof(json_t *));
+    for (size_t i = 0; i < n; i++) {
+        years[i] = json_array_get(list, i);
+    }
+    struct catalogue all = {};
+    read_calendars(&reader, years, n, &all);
+    return all.calendar;
+}
+
+struct text stated_say_times(const json_t *copy, const json_t *event, struct arena *arena)
+{
+    const struct bookable times = stated_read_times(event, arena);
+    /* Holidays matter only for the first day, so most events need no search for the calendars. */
+    const struct calendar calendar =
+        times.recurrence.from != 0 ? read_holidays(copy, arena) : (struct calendar){};
+    return rhythm_say(arena, &calendar, &times);
+}
+
 unsigned stated_read_weekdays(const json_t *list)
 {
     unsigned mask = 0;

@@ -8,6 +8,8 @@
 
 /* Reads `repeat`, `starts` and `ends`. Keys that are missing or wrong are left empty. */
 struct bookable stated_read_times(const json_t *object, struct arena *arena);
+/* Returns an event's days and hours as text. The holidays come from the calendars in `copy`. */
+struct text stated_say_times(const json_t *copy, const json_t *event, struct arena *arena);
 /* The days that a list of weekdays names, with bit 0 for Monday. */
 unsigned stated_read_weekdays(const json_t *list);
 /* Returns an urgency level's time limit `within` as text, such as "3 working days". Returns "" if
