@@ -38,6 +38,18 @@ def name_sort(link, ids):
     return "/ledger/" in link, *steps[:1], *words[:1], *words[1:][-1:]
 
 
+def pass_on_a_request(made):
+    """Passes an open request to a partner, which gives its page the most menus. Returns its
+    ticket."""
+    for row in made.hub.rows("SELECT ticket FROM request WHERE coalesce(closed_at, 0) = 0"):
+        page = made.head.open("/counter/matter/%s/transfer" % row["ticket"])
+        if partner := re.search(r'value="(job:[^"]+)"', page.markup):
+            made.head.press(page, "words", typed={"to": partner[1], "words": "请上门看看"})
+            if made.hub.rows("SELECT 1 FROM job WHERE ticket = ?", row["ticket"]):
+                return row["ticket"]
+    raise AssertionError("no open request can be passed to a partner")
+
+
 class PhoneFitTest(PageTest):
     def test_every_page(self):
         made = crawl_station.Preparation(crawl_station.make_hub(self.stage), 30)
@@ -50,7 +62,7 @@ class PhoneFitTest(PageTest):
         self.browser.open(self.origin + "/counter?station=demo")
         self.sign_in(self.browser, type("Clerk", (), made.logins["crawl-chief"]["fields"]))
         ids = {row["id"] for row in made.hub.rows("SELECT id FROM content")}
-        job = made.hub.rows("SELECT ticket FROM job WHERE state = 'accepted'")[0]["ticket"]
+        job = pass_on_a_request(made)
         self.assertEqual(self.check("/counter/matter/" + job, "zh")["menus"], 3)
         waiting = ["/counter/more?station=demo", "/counter/matter/" + job, *made.pages]
         seen, faults, menus = set(), {}, 0
