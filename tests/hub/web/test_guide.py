@@ -57,7 +57,7 @@ class GuideTest(PageTest):
         others = links(part(self.client.ask("/counter/more")[1], "<main.*</main>"))
         others += ["/counter/" + path for path in (
             "new", "new/book", "search", "admin/enrol", "admin/kiosk/demo-1",
-            "ledger/people/import")]
+            "ledger/people/import", "signups/half-past-four.2027-01-13")]
         found |= {self.find_guide(self.client, path) for path in others if "lang=" not in path}
         found.add(self.find_guide(self.stranger, "/counter"))
         self.assertEqual({link.partition("#")[0] for link in found}, PAGES - set(SHEETS))

@@ -49,6 +49,13 @@ CHANNEL_SETTING = re.compile(r"^/counter/ledger/messages/channels/[^/]+/")
 ENTRY, ENTRIES_MAX = re.compile(r"^/S/demo/(activities|walls)/[^?]*(?<!\.ics)$"), 200
 
 
+def stores_photo(op):
+    """An event's photos have no op kind of their own. They are part of the event's record."""
+    is_photo = (json.loads(op["body"]).get("photo") is True if op["kind"] == "recap"
+                else "photo" in op["kind"] and op["kind"] != "photo_remove")
+    return is_photo and op["is_accepted"] and bool(op["box"])
+
+
 class ThriftyBrowser(Browser):
     """Chromium with the feature RenderDocument disabled, so that it reuses its frame from one page
     to the next. That saves a third of the time."""
@@ -132,8 +139,7 @@ class InputTest(StageTest):
     def list_missing(self, typed, first_op):
         screen = re.sub(r"(?<=\d)\s(?=\d{4})", "", self.browser.run("tester.read()"))
         self.log.catch_up()
-        has_photo = any("photo" in op["kind"] and op["kind"] != "photo_remove" and op["is_accepted"]
-                        for op in self.log.ops[first_op:])
+        has_photo = any(map(stores_photo, self.log.ops[first_op:]))
         return [text for text in typed if text not in screen
                 and not (has_photo if text == PHOTO else self.markers[text].is_stored)]
 

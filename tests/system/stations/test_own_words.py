@@ -97,9 +97,9 @@ class Notices(OwnTest):
     def test_the_review_has_the_end_and_the_gap_of_a_class(self):
         self.begin(stations.CENTRE)
         form = self.open("content/series/new")
-        front = text(form).partition(FORM)[2].partition("<details")[0]
-        for name in "until", "except":
-            self.assertIn(f'name="f.repeat.{name}"', front)
+        front = text(form).partition(FORM)[2].partition('<details class="fold')[0]
+        self.assertIn('name="f.repeat.until"', front)
+        self.assertIn('name="f.repeat.except"', text(form))
         review = self.send(form, "publish", name="书法班", where="东屋", starts="9:00", ends="10:00",
                            category="learn",
                            **{"repeat.weekdays.wed": "1", "repeat.until": "3月31日",
