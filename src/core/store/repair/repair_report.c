@@ -132,18 +132,36 @@ void repair_report_take(struct store *store, const char *kiosk, const json_t *re
     }
 }
 
-static bool was_reported(struct store *store, const char *kind, const char *kiosk, instant since)
+/* When each trouble of a kiosk was last reported, or 0. */
+struct last_reports {
+    instant lost_ticket, lost_changes, repaired;
+};
+
+static struct last_reports read_last_reports(struct store *store, const char *kiosk)
 {
-    return db_int(store->db, since, "SELECT max(at) FROM staff_item WHERE kind = ?1 AND ref = ?2",
-                  "ss", kind, kiosk) > since;
+    struct query *query =
+        db_query(store->db,
+                 "SELECT (SELECT max(at) FROM staff_item WHERE kind = 'lost_ticket' AND ref = ?1),"
+                 " (SELECT max(at) FROM staff_item WHERE kind = 'lost_changes' AND ref = ?1),"
+                 " (SELECT max(at) FROM staff_item WHERE kind = 'repaired' AND ref = ?1)",
+                 "s", kiosk);
+    if (!query_next(query)) {
+        return (struct last_reports){};
+    }
+    const struct last_reports last = {.lost_ticket = query_int(query, 0),
+                                      .lost_changes = query_int(query, 1),
+                                      .repaired = query_int(query, 2)};
+    query_end(query);
+    return last;
 }
 
 void repair_each_trouble(struct store *store, const char *kiosk, instant now,
                          void (*each)(void *ctx, const char *name, const char *tickets), void *ctx)
 {
     SCOPED_BUF line = {};
+    const struct last_reports last = read_last_reports(store, kiosk);
     struct query *query =
-        !was_reported(store, "lost_ticket", kiosk, now - REPORTED_S)
+        last.lost_ticket <= now - REPORTED_S
             ? nullptr
             : db_query(
                   store->db,
@@ -162,10 +180,10 @@ void repair_each_trouble(struct store *store, const char *kiosk, instant now,
     if (line.len > 0) {
         each(ctx, "lost_tickets", line.data);
     }
-    if (was_reported(store, "lost_changes", kiosk, now - REPORTED_S)) {
+    if (last.lost_changes > now - REPORTED_S) {
         each(ctx, "lost_changes", "");
     }
-    if (was_reported(store, "repaired", kiosk, now - REPAIR_SHOWN_S)) {
+    if (last.repaired > now - REPAIR_SHOWN_S) {
         each(ctx, "repaired", "");
     }
 }
