@@ -29,7 +29,7 @@ MESSAGES = claims.read_messages(tree.Tree(pathlib.Path(ROOT)))
 LISTED = claims.read_list(tree.Tree(pathlib.Path(ROOT)))
 STAFFED = datetime.datetime(2027, 1, 13, 11, tzinfo=BEIJING)
 SATURDAY_EVENING = datetime.datetime(2027, 1, 16, 19, tzinfo=BEIJING)
-PAGES_MAX = 150
+PAGES_MAX = 400
 # The talks have one place, so that a second visitor waits.
 CENTRE = dataclasses.replace(stations.CENTRE, hours={"wed.staffed": "9:00-12:00 14:00-17:00"},
                              programmes={**stations.CENTRE.programmes,
