@@ -5,9 +5,7 @@
 #include <jansson.h>
 
 #include "base/str.h"
-#include "base/utf8.h"
 #include "core/content/catalogue/discreet.h"
-#include "core/content/catalogue/field_range.h"
 #include "core/domain/agreed_visit.h"
 #include "core/domain/charge.h"
 #include "core/domain/member_sql.h"
@@ -22,11 +20,9 @@
 #include "core/store/body.h"
 #include "core/store/envelopes/open_envelope.h"
 #include "core/store/envelopes/typed.h"
-#include "core/store/records/filing.h"
 #include "core/store/records/promised.h"
 #include "core/store/records/request_status.h"
 #include "core/store/records/retired.h"
-#include "features/contacts/correcting_merge.h"
 #include "features/emergency/life.h"
 #include "features/escalation/content.h"
 #include "features/requests/additions.h"
@@ -36,16 +32,11 @@
 #include "features/requests/order_deadline.h"
 #include "features/tickets/claim_due.h"
 #include "features/tickets/staff.h"
-#include "features/wall/answered.h"
-#include "features/wall/content.h"
 #include "lib/db/db.h"
 #include "lib/db/rehearsal.h"
 #include "service/search/crisis_form.h"
+#include "service/staff_api/requests/filed_answers.h"
 
-/* Lengths are in Chinese characters. A chosen answer of up to SHORT_OPTION_MAX, such as "灯"
- * (lamp), means little alone, so a request's title then also names the kind of request. */
-constexpr int FIRST_WORDS_MAX = 24;
-constexpr int SHORT_OPTION_MAX = 3;
 constexpr int DAY_HOURS = 24;
 
 bool request_kind_is_discreet(const struct catalogue *catalogue, const struct request_kind *kind)
@@ -96,97 +87,6 @@ json_t *request_reader_open(const struct request_reader *reader, const char *tic
     return opened;
 }
 
-/* ---- a request's title and location ---- */
-
-/* The form answers of one request. The encrypted ones (`personal`) are decrypted only when the
- * request's summary first needs one of them. */
-struct answers {
-    const struct request_reader *reader;
-    const char *ticket;
-    int64_t op;
-    struct answer_reader words;
-    json_t *open, *personal;
-    bool may_decrypt, is_corrected;
-    /* Whether the typed words of a location are left out, because they may give a home's flat
-     * number. */
-    bool hides_door;
-};
-
-static const json_t *find_personal(struct answers *answers, const struct field *field)
-{
-    if (answers->may_decrypt) {
-        answers->may_decrypt = false;
-        answers->personal = request_reader_open(answers->reader, answers->ticket, answers->op);
-    }
-    return json_object_get(json_object_get(answers->personal, "fields"), field->id);
-}
-
-static const json_t *find_answer(struct answers *answers, const struct field *field)
-{
-    const json_t *value = json_object_get(json_object_get(answers->open, "fields"), field->id);
-    return value != nullptr || field->class != FIELD_CLASS_PERSONAL ? value
-                                                                    : find_personal(answers, field);
-}
-
-static const char *cut_first_words(struct arena *arena, const char *text)
-{
-    size_t len = strcspn(text, "\n"), at = 0, bytes = 0;
-    /* Two Latin letters are as wide as one Chinese character. */
-    for (size_t width = 0; width < 2 * (size_t)FIRST_WORDS_MAX && at < len; at += bytes) {
-        (void)utf8_next(text + at, len - at, &bytes);
-        width += bytes == 1 ? 1 : 2;
-    }
-    return arena_printf(arena, "%.*s%s", (int)at, text, text[at] != '\0' ? "…" : "");
-}
-
-/* Returns the name of the chosen option; an answer is OPTION or OPTION.DETAIL. The name at the time
- * of filing is used, because an editor may have renamed the option since. */
-static struct text name_choice(const struct answers *answers, const struct field *field,
-                               const json_t *value)
-{
-    const char *id = json_string_value(json_is_array(value) ? json_array_get(value, 0) : value);
-    if (id == nullptr) {
-        return (struct text){"", ""};
-    }
-    const struct option *option =
-        field_find_option(field, arena_strndup(answers->reader->arena, id, strcspn(id, ".")));
-    const json_t *part =
-        json_object_get(json_object_get(answers->open, "fields"), field->id) != nullptr
-            ? answers->open
-            : answers->personal;
-    const char *shown = answers_say_filed(&answers->words, field, part, field->id);
-    if (option == nullptr) {
-        return (struct text){shown, shown};
-    }
-    bool is_single = strchr(id, '.') == nullptr && json_array_size(value) <= 1;
-    if (shown[0] == '\0' || str_equal(shown, option->name.zh) ||
-        str_equal(shown, option->name.en)) {
-        return option->name;
-    }
-    bool is_unchanged = !is_single && strstr(shown, option->name.zh) != nullptr;
-    return (struct text){shown, is_unchanged ? text_in(option->name, LANG_EN) : shown};
-}
-
-static const char *join_typed(struct answers *answers, const struct request_kind *form)
-{
-    const char *all = "";
-    for (size_t i = 0; i < form->fields_len; i++) {
-        const struct field *field = &form->fields[i];
-        const json_t *value = field->kind == FIELD_TEXT || field->kind == FIELD_PLACE
-                                  ? find_answer(answers, field)
-                                  : nullptr;
-        /* After staff have corrected a location, the part chosen from a list can be unencrypted
-         * while the typed words are encrypted. So the encrypted answers are tried too. */
-        bool is_elsewhere =
-            value == nullptr || (answers->is_corrected && row_text(value, "words")[0] == '\0');
-        value = is_elsewhere && field->kind == FIELD_PLACE ? find_personal(answers, field) : value;
-        const char *words =
-            json_is_string(value) ? json_string_value(value) : row_text(value, "words");
-        all = words[0] != '\0' ? arena_printf(answers->reader->arena, "%s%s\n", all, words) : all;
-    }
-    return all;
-}
-
 static const char *join_unread(const struct request_reader *reader, struct request_summary *summary)
 {
     const char *ticket = summary->ticket;
@@ -207,88 +107,6 @@ static const char *join_unread(const struct request_reader *reader, struct reque
     }
     return additions_join_unread(list, reader->arena);
 }
-
-/* Returns a short title for the request, made of its first choice and the start of the visitor's
- * own words. */
-static const char *say_what(struct answers *answers, const struct request_kind *kind,
-                            const struct request_kind *form, instant filed_at)
-{
-    struct arena *arena = answers->reader->arena;
-    enum lang lang = answers->reader->lang;
-    struct text choice = {"", ""};
-    const char *words = "";
-    if (wall_is_claimed_by(answers->words.catalogue, form->id)) {
-        filing_add_posting(answers->reader->store, answers->open);
-        const char *wish = answered_get_words(json_object_get(answers->open, "shown"));
-        if (wish != nullptr && wish[0] != '\0') {
-            return cut_first_words(
-                arena, text_fmt(arena, lang, MSG_REQUESTS_PAIR, text_in(kind->name, lang),
-                                wall_translate(answers->words.catalogue, arena, lang, wish)));
-        }
-    }
-    for (size_t i = 0; i < form->fields_len && words[0] == '\0'; i++) {
-        const struct field *field = &form->fields[i];
-        bool is_choice = (field->kind == FIELD_CHOICE || field->kind == FIELD_CHOICES) &&
-                         !field_is_only_urgency(form, field);
-        if (is_choice && text_is_empty(choice) && field != jot_find_topic_field(form)) {
-            choice = name_choice(answers, field, find_answer(answers, field));
-        } else if (field->kind == FIELD_TEXT) {
-            const char *typed = json_string_value(find_answer(answers, field));
-            words = typed != nullptr ? correcting_lead_with_latest(arena, typed) : "";
-        }
-    }
-    struct text topic = jot_find_topic(answers->reader->store, answers->open, arena);
-    /* A request that staff noted down is titled with its topic and text. If the text is
-     * unavailable, the topic is dropped too, and the code below names the author instead. */
-    if (!text_is_empty(topic)) {
-        choice = words[0] != '\0' ? topic : (struct text){"", ""};
-    }
-    if (text_is_empty(choice)) {
-        if (words[0] != '\0') {
-            return cut_first_words(arena, words);
-        }
-        return kind->visitors == 0
-                   ? jot_say_author(answers->reader->store, answers->open, filed_at, lang, arena)
-                   : text_in(kind->name, lang);
-    }
-    const char *chosen = text_in(choice, lang);
-    if (words[0] != '\0') {
-        chosen = text_fmt(arena, lang, MSG_REQUESTS_PAIR, chosen, words);
-    } else if (utf8_count(choice.zh) <= SHORT_OPTION_MAX) {
-        chosen = text_fmt(arena, lang, MSG_REQUESTS_PAIR, text_in(kind->name, lang), chosen);
-    }
-    return cut_first_words(arena, chosen);
-}
-
-/* Returns the request's location for a list. Of a home, only the building is named. Other places
- * are given in full, as far as the reader may see them. */
-static const char *say_place(struct answers *answers, const struct field *field, bool has_box,
-                             struct request_summary *out)
-{
-    const struct request_reader *reader = answers->reader;
-    bool is_open = json_object_get(json_object_get(answers->open, "fields"), field->id) != nullptr;
-    if (!is_open || answers->is_corrected) {
-        (void)find_personal(answers, field);
-    }
-    json_auto_t *personal = json_incref(answers->personal);
-    if (personal == nullptr && !is_open && field->class != FIELD_CLASS_PERSONAL &&
-        reader->place_keys != nullptr && has_box) {
-        personal = envelope_open(reader->store, reader->place_keys, answers->op, nullptr);
-    }
-    out->is_place_typed = answers_place_is_typed(field, personal);
-    enum place_detail detail = PLACE_SHOWS_BUILDING;
-    if ((answers->personal == nullptr && !is_open) ||
-        (answers->hides_door && out->is_place_typed)) {
-        detail = PLACE_SHOWS_CHOSEN;
-    } else if (is_open || out->is_place_typed) {
-        detail = PLACE_SHOWS_ALL;
-    }
-    bool may_see = out->is_place_typed || (answers->personal != nullptr && !is_open);
-    return answers_say_place(&answers->words, field, answers->open, may_see ? personal : nullptr,
-                             detail);
-}
-
-/* ---- reading a request's summary from the database ---- */
 
 enum {
     AT_OP,
@@ -330,7 +148,7 @@ enum {
 /* Returns the note that the resident typed on the form's last page, and sets `has_spoken_crisis` if
  * a voice note's transcript suggests a crisis. Request lists only scan these texts and never show
  * them, so decrypting them is not logged as an access. */
-static const char *read_review_note(const struct answers *answers, struct query *row,
+static const char *read_review_note(const struct filed_answers *answers, struct query *row,
                                     struct request_summary *summary)
 {
     const struct request_reader *reader = answers->reader;
@@ -420,12 +238,12 @@ static void describe(const struct request_reader *reader, const struct request_k
 {
     const struct catalogue *catalogue = store_catalogue(reader->store);
     bool may_open = member_may(reader->member->role, RIGHT_OPEN_REQUEST, rights);
-    struct answers answers = {.reader = reader,
-                              .words = {catalogue, reader->lang, reader->arena},
-                              .ticket = out->ticket,
-                              .is_corrected = query_int(row, AT_IS_CORRECTED) != 0,
-                              .op = query_int(row, AT_OP),
-                              .open = json_loads(query_text(row, AT_BODY), 0, nullptr)};
+    struct filed_answers answers = {.reader = reader,
+                                    .words = {catalogue, reader->lang, reader->arena},
+                                    .ticket = out->ticket,
+                                    .is_corrected = query_int(row, AT_IS_CORRECTED) != 0,
+                                    .op = query_int(row, AT_OP),
+                                    .open = json_loads(query_text(row, AT_BODY), 0, nullptr)};
     const struct request_kind *form =
         retired_find_request(reader->store, query_text(row, AT_FIRST_KIND), reader->arena);
     form = form != nullptr ? form : kind;
@@ -438,7 +256,7 @@ static void describe(const struct request_reader *reader, const struct request_k
                         str_equal(row_text(answers.open, "helper"), reader->member->id);
     answers.hides_door = !is_author && !(has_typed_it && may_open) &&
                          !charge_allows(reader->member->role, RIGHT_OPEN_REQUEST, rights);
-    out->what = say_what(&answers, kind, form, out->filed_at);
+    out->what = filed_answers_say_title(&answers, kind, form, out->filed_at);
     /* A building rep's report gets the generic title that is also sent to the staff's group chat,
      * if its encrypted text was not opened for this reader. It also does if flat numbers are hidden
      * from the reader, because the report's own title names one. */
@@ -448,7 +266,7 @@ static void describe(const struct request_reader *reader, const struct request_k
             text_get(reader->lang, row_int(answers.open, "door") != 0 ? MSG_WARDEN_ANNOUNCE_DOOR
                                                                       : MSG_WARDEN_ANNOUNCE);
     }
-    out->typed = join_typed(&answers, form);
+    out->typed = filed_answers_join_typed(&answers, form);
     if (may_open || is_author) {
         out->typed =
             arena_printf(reader->arena, "%s%s", out->typed, read_review_note(&answers, row, out));
@@ -467,7 +285,8 @@ static void describe(const struct request_reader *reader, const struct request_k
     for (size_t i = 0; i < form->fields_len && out->where[0] == '\0'; i++) {
         if (form->fields[i].kind == FIELD_PLACE) {
             out->place = &form->fields[i];
-            out->where = say_place(&answers, out->place, query_int(row, AT_HAS_PERSON) != 0, out);
+            out->where = filed_answers_say_place(&answers, out->place,
+                                                 query_int(row, AT_HAS_PERSON) != 0, out);
         }
     }
     describe_course(reader, row, may_open, out);
