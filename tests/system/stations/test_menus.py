@@ -139,8 +139,9 @@ class Forms(MenuTest):
     def test_she_chooses_an_events_category(self):
         form = self.open("content/series/new")
         self.assertIn('name="f.category"', text(form).split('<details class="fold"')[0])
-        self.assertEqual(read_form(form, EDITOR)[1]["f.category"], "")
-        typed = {"name": "量血压", "repeat.weekdays.wed": "1", "starts": "9:00", "ends": "10:00"}
+        self.assertEqual(read_form(form, EDITOR)[1]["f.category"], "together")
+        typed = {"name": "量血压", "repeat.weekdays.wed": "1", "starts": "9:00", "ends": "10:00",
+                 "category": ""}
         form = expect(self.send(form, typed), 'id="error-category"')
         health, = (value for value, label in read_options(form, "f.category") if label == "健康")
         self.manager.publish(self.send(form, {"category": health}))
