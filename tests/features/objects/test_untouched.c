@@ -58,7 +58,7 @@ static const char *list_errors(const json_t *copy, const char *name)
 static const struct {
     const char *name, *members, *error;
 } cases[] = {
-    {"page/together", nullptr, "menu/demo-resident ref: The page that was chosen"},
+    {"page/together", nullptr, "menu/demo-resident ref: The page chosen here has been retired"},
     {"page/together", "{'station':'riverside'}", "menu/demo-resident ref: the page"},
     {"category/arts", "{'of':'services'}", "series/choir category: The category “Arts” is for"},
     {"series/choir", "{'category':'health'}",

@@ -102,6 +102,10 @@ static void test_who_gets_a_row_for_a_reply(struct stage *s)
         CHECK_INT(count_rows(s, "wang"), 0);
         s->world.clock.wall += 4L * DAY_S;
         CHECK_INT(count_rows(s, "wang"), cases[i].rows);
+        /* A clerk may read a request only until somebody else takes it. */
+        CHECK_INT(count_rows(s, "li"), cases[i].rows);
+        act(s, OP_TAKE, ticket, "");
+        CHECK_INT(count_rows(s, "wang"), cases[i].rows);
         CHECK_INT(count_rows(s, "li"), 0);
         tell_all(s, ticket);
     }
