@@ -29,7 +29,7 @@ class CallerTest(PageTest):
         browser.open(self.page + "/counter/matter/%s?lang=en" % unwanted)
         browser.click(".caller summary")
         self.show(browser, "caller-withdraws")
-        browser.follow(".caller button")
+        browser.follow(".caller details[open] button")
         self.assertEqual({row["ticket"]: (row["state"], row["rating"])
                           for row in self.hub.report("request")},
                          {done: ("confirmed", 5), unwanted: ("withdrawn", None)})
