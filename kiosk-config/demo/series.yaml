@@ -549,7 +549,7 @@ series:
     where: {zh: 一楼大厅, en: The hall}
     cost: {zh: 免费, en: Free}
     who: {zh: 便民服务队, en: The volunteer team}
-    not_done: {zh: 理发还是修甲，到了再说；有糖尿病的，修脚前先问医生, en: "Say on the day which you want. If you have diabetes, ask a doctor before foot care"}
+    not_done: {zh: 理发还是修甲，到了再说；有糖尿病的，修脚前先问医生, en: "Choose hair or nails on the day. If you have diabetes, ask a doctor before foot care"}
     repeat: {every: month-day, day: 20}
     starts: 08:30
     ends: 11:10

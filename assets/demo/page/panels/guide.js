@@ -23,7 +23,7 @@ const STEPS = [
          + "open it in *Requests*, then *Accept* and *Complete* it."] },
   { zh: ["发一条停水公告", "在*值班台*点*发公告*，选*停水*，填好再*发布*。驿站机上就有了。"],
     en: ["Announce a water cut",
-         "On the *Staff web page*, *Post a notice* of *No water* and *Publish* it."] },
+         "On the *Staff web page*, *Post a notice* of *No water*, fill it in and *Publish* it."] },
 ];
 
 function withLabels(sentence) {
@@ -39,8 +39,8 @@ export function step([title, sentence]) {
 function intro(demo) {
   if (demo.lang === demo.kioskLang) {
     return el("p", { class: "intro hint" }, demo.text(
-      "居民和骑手用驿站机，工作人员用值班台。驿站机没人用会待机，点一下就醒。",
-      "Residents use the kiosk, and staff a web page. Click an idle kiosk to wake it."));
+      "居民和骑手用驿站机，工作人员用值班台。驿站机待机时，点“轻触屏幕开始”。",
+      "Residents use the kiosk, and staff a web page. On an idle kiosk, click “Touch to start”."));
   }
   return el("p", { id: "kiosk-lang", role: "note" },
     withLabels(demo.text(

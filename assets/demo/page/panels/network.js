@@ -19,7 +19,7 @@ export function create(demo) {
     picture.replaceChildren(icon(on ? "wifi" : "wifioff"));
     status.textContent = {
       connected: demo.text("已连上服务器。断网也能办事，试试看。", "Connected to the hub. Try cutting it."),
-      cut: demo.text("已断开。照常办，联网后自动送出。", "Cut. The kiosk works on and syncs later."),
+      cut: demo.text("已断开。照常办，联网后自动送出。", "Cut. The kiosk still works, and syncs later."),
       waiting: demo.text("正在连接，最多半分钟。", "Connecting, in up to half a minute."),
     }[element.dataset.link];
   };
