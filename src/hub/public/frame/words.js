@@ -13,9 +13,10 @@ if (window.Intl?.Segmenter) {
   const mark = (text) => {
     const pieces = [""];
     for (const {segment} of segmenter.segment(text.data)) {
-      const ends = segment.length > 1 && han.test(segment[0]) && han.test(pieces.at(-1).slice(-1));
+      const last = pieces.length - 1;
+      const ends = segment.length > 1 && han.test(segment[0]) && han.test(pieces[last].slice(-1));
       if (ends) pieces.push(document.createElement("wbr"), segment);
-      else pieces[pieces.length - 1] += segment;
+      else pieces[last] += segment;
     }
     text.parentNode.classList.add("by-words");
     text.replaceWith(...pieces);

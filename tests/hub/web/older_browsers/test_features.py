@@ -21,7 +21,10 @@ POLISH = {"accent-color", "text-underline-offset", "text-decoration-thickness", 
 HANDLED = {("web/hours/hours.css", "@container"), ("web/hours/hours.css", "container-type"),
            ("web/shell/alerts.js", ".audioSession"), ("public/frame/history.js", ".canGoForward"),
            ("web/posters/event_picture.js", ".Segmenter"),
-           ("web/posters/event_picture.js", ".segment")}
+           ("web/posters/event_picture.js", ".segment"),
+           ("public/frame/words.js", ".Segmenter"), ("public/frame/words.js", ".segment"),
+           # This is a member of the hub's answer, which only shares a newer feature's name.
+           ("public/television/television.js", ".layout")}
 PLANTED = {
     "a.closest('b:not(c, d)').js": ":not(list)",
     "a.matches(`[b=${c}]:has(d)`).js": ":has",
