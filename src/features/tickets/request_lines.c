@@ -140,10 +140,11 @@ static struct timeliness judge_time(const struct ticket_builder *b)
 }
 
 /* A manager's own words may promise no more than a reply, whatever the time limit counts. Only a
- * promised arrival is certain to be still owed after one. */
+ * promised arrival or call is certain to be still owed after one. */
 static bool may_be_kept_by_reply(const struct ticket_builder *b, const struct urgency *urgency)
 {
-    return urgency != nullptr && !urgency->is_arrival && find_in_limit(b->view, OP_REPLY) != 0;
+    return urgency != nullptr && !urgency->is_arrival && urgency->days_after_contact == 0 &&
+           find_in_limit(b->view, OP_REPLY) != 0;
 }
 
 /* The promise's words no longer apply after a postponement, an agreed visit or a first contact,

@@ -47,6 +47,14 @@ class Week(test_work_orders.Centre):
         form = self.zhao.get(f"/counter/ledger/contact/{anonymous}/answers")
         self.assertNotIn('name="f.phone"', text(expect(form, "灯不亮")))
 
+    def test_a_written_reply_leaves_the_call_owed(self):
+        page = self.send_note(self.zhao, "井盖松了", {"take": "1"})
+        slip, = re.findall(r'href="([^"#]+)#print">打印小票', text(page))
+        ticket = self.hub.rows("SELECT ticket FROM request")[0]["ticket"]
+        expect(submit(self.zhao, self.zhao.get("/counter/matter/" + ticket), 'value="reply"',
+                      {"move": "reply", "text": "我们会来看"}), "回复好了")
+        self.assertIn("1 个工作日内联系", plain(self.zhao.get(slip)))
+
     def test_a_contact_is_noted_on_an_order(self):
         ticket = self.note(self.zhao, "噪音", {**order("7", "1月15日", "12:00"), "take": "1"})
         page = submit(self.zhao, self.page(self.zhao, ticket), "联系上了")
