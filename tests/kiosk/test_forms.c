@@ -348,6 +348,9 @@ static void test_the_slip_of_a_note_is_headed_by_its_topic(struct world *world)
         CHECK(submission_slip(&world->app, &arena, &slip));
         CHECK_STR(slip.title, topics[i][1]);
         CHECK(shows(world, topics[i][1]) && !shows(world, "记一笔"));
+        /* The note has no phone number, so no call is promised. */
+        CHECK(!shows(world, "内联系"));
+        CHECK_STR(slip.when.label, "最晚");
     }
 }
 

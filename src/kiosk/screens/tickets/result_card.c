@@ -128,8 +128,7 @@ static void read_request(const struct canvas *canvas, struct result_card *card)
     card->scan_title = card->scan;
     card->scan = nullptr;
     card->needs_label = true;
-    card->when_label =
-        due_words(canvas, submission->intent.file.request, submission->intent.file.urgency);
+    card->when_label = result_label_due(canvas);
     card->when = TF(canvas, MSG_DAY_BEFORE,
                     text_moment(canvas->arena, canvas->lang, submission->answer.verdict.due_at,
                                 app->setup.now));

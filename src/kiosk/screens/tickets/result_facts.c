@@ -135,7 +135,7 @@ void result_put_when(const struct canvas *canvas, struct column *column)
         label = is_named ? T(canvas, MSG_FIELD_WHEN) : label;
     } else if (!is_booking) {
         moment = TF(canvas, MSG_DAY_BEFORE, moment);
-        label = due_words(canvas, intent->file.request, intent->file.urgency);
+        label = result_label_due(canvas);
     }
     column_figure(column, &(struct readout){.icon = is_booking ? "calendar" : "clock",
                                             .label = label,
