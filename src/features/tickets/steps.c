@@ -255,7 +255,7 @@ void ticket_build_progress(struct ticket_builder *b, const char *where)
     } else if (!view->is_request && b->out->is_open &&
                (comes_at > b->now || view->starts_at > b->now)) {
         if (b->booking == BOOKING_STATUS_WAITING) {
-            add_step(b, "", false, MSG_COUNT, MSG_EVENT_PROMOTED);
+            add_step(b, "", false, MSG_COUNT, MSG_TICKET_STEP_PROMOTE);
         }
         struct ticket_step *come = add_step(b, "", false, MSG_COUNT, MSG_TICKET_STEP_COME);
         come->at = comes_at;
