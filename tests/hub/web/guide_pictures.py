@@ -152,7 +152,7 @@ class GuidePictures(PageTest):
         self.take("sessions", "main tr:has(+ tr form)")
         browser.go("/content/series")
         self.press("墨韵书法班")
-        browser.wait("[...document.querySelectorAll('main img')].some(one => one.naturalWidth > 0)")
+        browser.wait("document.querySelector('#preview img')?.naturalWidth > 0")
         self.take("editor")
         browser.go("/ledger/rota")
         self.take("rota")

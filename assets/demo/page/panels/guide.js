@@ -38,9 +38,9 @@ export function step([title, sentence]) {
 // kiosk is in another language than the page.
 function intro(demo) {
   if (demo.lang === demo.kioskLang) {
-    return el("p", { class: "intro hint" }, demo.text(
-      "居民和骑手用驿站机，工作人员用值班台。驿站机待机时，点“轻触屏幕开始”。",
-      "Residents use the kiosk, and staff a web page. On an idle kiosk, click “Touch to start”."));
+    return el("p", { class: "intro hint" }, withLabels(demo.text(
+      "居民和骑手用驿站机，工作人员用值班台。驿站机待机时，点*轻触屏幕开始*。",
+      "Residents use the kiosk, and staff a web page. On an idle kiosk, click *Touch to start*.")));
   }
   return el("p", { id: "kiosk-lang", role: "note" },
     withLabels(demo.text(
