@@ -344,7 +344,9 @@ static void test_the_slip_of_a_note_is_headed_by_its_topic(struct world *world)
         type(world, "LAMP");
         touch(world, "form.next");
         touch(world, topics[i][0]);
-        touch(world, "field.how-urgent.usual form.next contact.none submit");
+        touch(world, "field.how-urgent.usual form.next contact.none");
+        CHECK(shows(world, "最晚") && !shows(world, "内联系"));
+        touch(world, "submit");
         CHECK(submission_slip(&world->app, &arena, &slip));
         CHECK_STR(slip.title, topics[i][1]);
         CHECK(shows(world, topics[i][1]) && !shows(world, "记一笔"));

@@ -207,7 +207,14 @@ static void add_request(const struct canvas *canvas, struct lines *lines,
     const struct urgency *urgency = draft_urgency(&canvas->app->visit.draft, kind);
     const char *due = answers_due_words(canvas, kind);
     if (due && !kind->wording.is_untimed) {
-        add_line(canvas, lines, "clock", urgency_due_label(canvas, urgency), due, EDIT_NONE);
+        /* As on the result (result_label_due), staff promise no call without a number. */
+        bool is_helped = clerk_is_in(&visit->staff.clerk) || visit->helper[0] != '\0';
+        bool lacks_number = is_helped && !visit->draft.card.is_used &&
+                            visit->draft.contact.choice != PHONE_CHOICE_GIVEN;
+        const char *label = lacks_number && urgency->days_after_contact > 0
+                                ? T(canvas, MSG_RESULT_DUE)
+                                : urgency_due_label(canvas, urgency);
+        add_line(canvas, lines, "clock", label, due, EDIT_NONE);
     }
 }
 
