@@ -17,10 +17,10 @@ CLICKS_MAX = 4
 
 class DayTest(PageTest):
     @contextlib.contextmanager
-    def quick(self, browser):
+    def quick(self, browser, most=CLICKS_MAX):
         before = browser.clicks
         yield
-        self.assertLessEqual(browser.clicks - before, CLICKS_MAX)
+        self.assertLessEqual(browser.clicks - before, most)
 
     def test_who_comes(self):
         content = self.stage.content_with_series_soon()
@@ -123,7 +123,8 @@ class DayTest(PageTest):
         ticket, slip = next(iter(self.slips.items()))
         browser = self.open_browser()
         self.sign_in(browser, self.li)
-        with self.quick(browser):
+        # The note's topic, by which colleagues find it, takes one more click.
+        with self.quick(browser, CLICKS_MAX + 1):
             browser.go("/new")
             browser.wait("document.activeElement.id === 'jot-what'")
             browser.type("三楼的灯坏了")
