@@ -49,7 +49,7 @@ class BookingsTest(AfternoonTest):
         self.scan(qr, "5 回")
         self.touch("ticket.dates", "leave.2", "submit")
         wait_until(lambda: self.states() == ["booked", "cancelled"] + ["booked"] * 3, "请假")
-        self.scan(qr, "5 回")
+        self.scan(qr, "4 回")
         self.touch("ticket.named", "named.adult", *keys(PHONE), "field.name")
         self.kiosk.type("WANG")
         self.touch("name.done", "contact.agree", "submit")
