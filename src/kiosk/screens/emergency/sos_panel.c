@@ -55,7 +55,10 @@ static int put_card(const struct painter *painter, struct box box, const struct 
 {
     const struct style *style = painter->ui.style;
     struct ui dry = widget_dry(&painter->ui);
-    int pad = style_px(style, painter->sizes->pad), side = style_px(style, SIDE_PX);
+    /* In high contrast, a coloured bar takes up half of the left margin. */
+    bool has_bar = style->theme != THEME_LIGHT && card->edge != 0 && card->edge != card->ground;
+    int pad = style_px(style, painter->sizes->pad);
+    int side = style_px(style, has_bar ? SIDE_PX * 3 / 2 : SIDE_PX);
     struct box inner = {box.x + side, box.y, box.w - 2 * side, 0};
     int lines_px = put_lines(&dry, inner, card, pad / 3);
     box.h = box.h > lines_px + 2 * pad ? box.h : lines_px + 2 * pad;
