@@ -507,6 +507,8 @@ def publish():
             times["publish"].append(
                 ms_until(here, "publish", there, lambda tree: not tree.has("menu.rooms")))
             here.wait_handed_over()
+            here.tap("back")
+            here.wait(lambda tree: "撤回后会这样改" in tree.text(), "the question before taking back")
             times["back"].append(ms_until(here, "back", there, lambda tree: tree.has("menu.rooms")))
             here.tap("nav.home")
     page = statistics.median(times["page"])
