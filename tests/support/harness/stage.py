@@ -442,6 +442,11 @@ class Kiosk:
                 return words in file.read()
         wait_until(look, "“%s” in the log of %s" % (words, self.name))
 
+    def wait_home(self):
+        """Waits for a new kiosk's content, and wakes the kiosk if it has gone idle meanwhile."""
+        tree = self.wait(lambda tree: tree.screen in ("home", "attract"), "the content")
+        return self.tap("attract.start") if tree.screen == "attract" else tree
+
     def wait_online(self):
         return self.wait(lambda tree: tree.link["state"] == "online", self.name + " to be online")
 

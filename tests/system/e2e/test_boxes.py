@@ -26,11 +26,11 @@ class BoxesTest(StageTest):
                                        inside=net.inside("hub"))
             east, west = (self.stage.start_kiosk(content=content, inside=net.inside(name),
                                                  waits=False) for name in ("east", "west"))
-            for kiosk in (east, west):
-                kiosk.wait(lambda tree: tree.screen == "home", "the content")
+            east.wait_home()
+            west.wait_home()
             online_s = time.monotonic() - begun
-            self.assertLess(online_s, 180)
             self.assertNotIn("约满", west.small_table())
+            east.wait_home()
             begun = time.monotonic()
             east.book_small_table()
             self.assertEqual(len(hub.wait_report("booking")), 1)

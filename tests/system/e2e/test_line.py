@@ -113,7 +113,7 @@ class WorstLineTest(LineStage):
         hub = self.start_hub()
         begun = time.monotonic()
         kiosk = self.start(self.start_line(hub, rate=5000, round_trip_s=2, loss=0.05))
-        kiosk.wait(lambda tree: tree.screen == "home", "the content")
+        kiosk.wait_home()
         online_s = time.monotonic() - begun
         self.assertLess(online_s, 180)
         self.file_minute(kiosk)
