@@ -115,6 +115,17 @@ static void test_no_text_begins_an_event_on_a_holiday(struct office *office)
     (void)office_put(office, head, (struct object_change){.kind = CONTENT_SERIES, .object = made});
     CHECK(review_says(head, "2月17日起"));
     (void)office_publish(office, head);
+
+    /* A holiday that is announced later moves the first day too. */
+    office_change(office, &office->chief, CONTENT_CALENDAR, "2027",
+                  "'holidays':[{'name':'春节','from':'2027-02-05','until':'2027-02-18'}]");
+    (void)office_publish(office, &office->chief);
+    when = catalogue_find_service(read_kiosk(office), service)->facts.when.zh;
+    CHECK(strstr(when, "2月24日起") != nullptr);
+    office_change(office, head, CONTENT_SERIES, event, "'starts':'08:00'");
+    (void)office_publish(office, head);
+    when = catalogue_find_service(read_kiosk(office), service)->facts.when.zh;
+    CHECK(strstr(when, "8:00–10:00，2月24日起") != nullptr);
 }
 
 static void test_sentences_of_her_own(struct office *office)

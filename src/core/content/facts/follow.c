@@ -103,7 +103,10 @@ static void follow_times(const struct change *change, struct follower follower)
         !states_only(json_text(json_object_get(follower.now, "when"), LANG_ZH), was.zh)) {
         return;
     }
-    if (text_is_empty(now)) {
+    /* A later holiday can move the first day, so it is never copied. Without a text of its own, the
+     * follower shows the event's current times. */
+    if (text_is_empty(now) ||
+        json_object_get(json_object_get(change->now, "repeat"), "from") != nullptr) {
         json_object_del(follower.now, "when");
     } else {
         json_object_set_new(follower.now, "when", json_make_text(now.zh, now.en));
