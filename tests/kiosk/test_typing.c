@@ -224,6 +224,48 @@ static void test_a_scan_survives_pauses(struct world *world)
     }
 }
 
+static void test_a_paused_scan_reaches_no_input(struct world *world)
+{
+    for (int seed = 0; seed < 120; seed++) {
+        struct chance chance = {(uint64_t)seed};
+        char shown[NUMBER_SHOWN_SIZE], text[64];
+        ticket_number(&chance, shown);
+        int len = snprintf(text, sizeof text, "%sHTTPS://YIZHAN.INVALID/T/%s",
+                           seed % 7 == 6 ? "]Q3" : "", shown);
+        int first = 1 + seed % (len - 1);
+        to_contact(world);
+        send(world, &chance, "138", 80, 300);
+        world_wait(world, 80);
+        send_part(world, &chance, text, first);
+        world_wait(world, between(&chance, BURST_HOLD_MS, BURST_PAUSE_MS - 10));
+        int second = between(&chance, 0, len - first - 1);
+        if (second >= 3) {
+            send_part(world, &chance, text + first, second);
+            world_wait(world, between(&chance, BURST_HOLD_MS, BURST_PAUSE_MS - 10));
+            first += second;
+        }
+        send_part(world, &chance, text + first, len);
+        send(world, &chance, "\n", 1, 9);
+        CHECK_STR(screen(world), "ticket");
+        CHECK(world_tap(world, "#nav.back"));
+        CHECK_STR(phone(world), "138");
+    }
+}
+
+/* What only begins like a code is typed after all, at the latest when a finger touches. */
+static void test_a_beginning_alone_is_typed(struct world *world)
+{
+    struct chance chance = {3};
+    to_contact(world);
+    send(world, &chance, "HTTP://138", 1, 9);
+    world_wait(world, BURST_PAUSE_MS);
+    CHECK_STR(phone(world), "138");
+    send(world, &chance, "HTTP://00", 1, 9);
+    world_wait(world, BURST_HOLD_MS);
+    CHECK(world_tap(world, "#key.5"));
+    CHECK_STR(phone(world), "138005");
+}
+
 static void test_an_old_beginning_is_forgotten(struct world *world)
 {
     struct chance chance = {13};
@@ -463,6 +505,8 @@ int main(void)
     test_a_scan_is_never_typed(world);
     test_a_scan_cut_in_half_is_typed(world);
     test_a_scan_survives_pauses(world);
+    test_a_paused_scan_reaches_no_input(world);
+    test_a_beginning_alone_is_typed(world);
     test_an_old_beginning_is_forgotten(world);
     test_controls_in_a_scan_do_nothing(world);
     test_a_code_of_commands_does_nothing(world);

@@ -219,7 +219,7 @@ struct touch {
 /* Keys held back because they may be a scan (keys.h). */
 enum { BURST_MAX = 400, BURST_GAP_MS = 35, BURST_HOLD_MS = 50, BURST_LEAST = 6 };
 enum { BURST_SLOW_MS = 100 }; /* gap and hold where nobody can be typing */
-constexpr int BURST_PAUSE_MS = 2000; /* the longest pause inside a code, where there is no input */
+constexpr int BURST_PAUSE_MS = 2000; /* the longest pause inside a code */
 struct burst {
     uint32_t keys[BURST_MAX];
     int len;
@@ -228,7 +228,7 @@ struct burst {
     int64_t widest_ms; /* between two of its keys */
     bool is_too_long;  /* part of it was given away: it is no scan any more */
     bool was_scan;     /* what comes right behind a scan belongs to it */
-    /* the characters before a pause, which no input took; they may be the beginning of a code */
+    /* the characters before a pause; they may be the beginning of a code */
     char beginning[BURST_MAX + 1];
 };
 

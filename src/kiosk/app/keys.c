@@ -269,6 +269,25 @@ static bool join_beginning(const struct burst *burst, char text[4 * BURST_MAX + 
     return is_code;
 }
 
+/* Returns whether `before`, followed by the burst, may be the beginning of a code. */
+static bool may_begin_code(const struct burst *burst, const char *before)
+{
+    char text[5 * BURST_MAX + 1];
+    (void)str_copy(text, sizeof text, before);
+    bool may =
+        burst_text(burst, text + strlen(text)) > 0 && !burst->is_too_long && scan_may_begin(text);
+    wipe_memory(text, sizeof text);
+    return may;
+}
+
+/* Returns whether a scanner has begun a code where there is an input. The rest is waited for, so
+ * that it is not typed. A hand may press two such keys in one burst, but not three. */
+static bool awaits_rest(const struct burst *burst)
+{
+    return !burst->is_slow && burst->len >= 3 &&
+           (may_begin_code(burst, "") || may_begin_code(burst, burst->beginning));
+}
+
 enum ending { ENDS_IN_ENTER, ENDS_IN_TAB, ENDS_SILENTLY };
 
 /* Whether somebody can have typed so many characters here. Of a parcel's number the first eleven
@@ -331,6 +350,11 @@ static void let_go(struct app *app, struct effects *effects)
             return;
         }
         keep_beginning(burst);
+    } else if (may_begin_code(burst, "")) {
+        wipe_memory(burst->beginning, sizeof burst->beginning);
+        keep_beginning(burst);
+    } else if (may_begin_code(burst, burst->beginning)) {
+        keep_beginning(burst);
     }
     give(app, GIVE_ALL, effects);
 }
@@ -390,7 +414,8 @@ void keys_take(struct app *app, const struct event *event, struct effects *effec
     struct burst *burst = &app->visit.burst;
     uint32_t key = event->key;
     int64_t gap_ms = event->at_ms - burst->last_ms;
-    if (gap_ms > (burst->is_slow ? BURST_SLOW_MS : BURST_GAP_MS)) {
+    if (gap_ms > (burst->is_slow ? BURST_SLOW_MS : BURST_GAP_MS) &&
+        (gap_ms > BURST_PAUSE_MS || !awaits_rest(burst))) {
         let_go(app, effects);
         burst->is_too_long = burst->was_scan = false;
     } else if (gap_ms > burst->widest_ms) {
@@ -429,9 +454,10 @@ static int64_t hold_ms(const struct burst *burst)
 void keys_flush(struct app *app, const struct event *event, struct effects *effects)
 {
     struct burst *burst = &app->visit.burst;
-    bool tells_time = event->kind == EVENT_TIME || event->kind == EVENT_KEY ||
-                      event->kind == EVENT_TOUCH_DOWN || event->kind == EVENT_TOUCH_UP;
-    if (tells_time && burst->len > 0 && event->at_ms - burst->last_ms >= hold_ms(burst)) {
+    bool is_touch = event->kind == EVENT_TOUCH_DOWN || event->kind == EVENT_TOUCH_UP;
+    bool tells_time = is_touch || event->kind == EVENT_TIME || event->kind == EVENT_KEY;
+    if (tells_time && burst->len > 0 &&
+        event->at_ms >= (is_touch ? burst->last_ms + hold_ms(burst) : keys_deadline_ms(app))) {
         let_go(app, effects);
     }
     if (tells_time && event->at_ms - burst->last_ms > BURST_PAUSE_MS) {
@@ -442,5 +468,8 @@ void keys_flush(struct app *app, const struct event *event, struct effects *effe
 int64_t keys_deadline_ms(const struct app *app)
 {
     const struct burst *burst = &app->visit.burst;
-    return burst->len > 0 ? burst->last_ms + hold_ms(burst) : INT64_MAX;
+    if (burst->len == 0) {
+        return INT64_MAX;
+    }
+    return burst->last_ms + (awaits_rest(burst) ? BURST_PAUSE_MS : hold_ms(burst));
 }

@@ -2,7 +2,8 @@
  * scanner sends are told apart by time and meaning alone:
  *
  *   a burst    characters no more than 35 ms apart, the time taken from the event. Held back for
- *              50 ms after the last one at most, then given to the focused input unchanged.
+ *              50 ms after the last one, then given to the focused input unchanged. A busy machine
+ *              may hold keys up, so a burst that begins like a code waits up to 2 s for its rest.
  *   a scan     a burst of at least six characters that ends in Enter and reads as something this
  *              terminal knows. It goes to its place; nothing of it reaches an input.
  *   otherwise  the burst goes to the focused input, with its Enter. Where there is no input, six
@@ -10,9 +11,8 @@
  *              So are more digits than a phone number has, where one is asked for.
  *
  *   no input   Nobody can be typing, so the characters may be 100 ms apart, as by Bluetooth, and
- *              a Tab may stand for Enter; whatever reads as known needs neither. A busy
- *              machine may hold keys up for longer, so bursts up to 2 s apart are one scan if
- *              together they read as known.
+ *              a Tab may stand for Enter; whatever reads as known needs neither. Bursts up to
+ *              2 s apart are one scan if together they read as known.
  *
  *   commands   six keys or more without a character, no more than 35 ms apart, are a code of Tabs
  *              and Enters: nothing of it counts. So Tab, Escape and Enter wait like characters do.

@@ -2,6 +2,7 @@
 
 #include <stdio.h>
 #include <string.h>
+#include <strings.h>
 
 #include "base/str.h"
 #include "base/utf8.h"
@@ -404,6 +405,18 @@ bool scan_is_whole(const char *text)
     return enrol_code_is_meant(text) || badge_parse(text, badge) ||
            ticket_parse_scan(text, number, token) || parse_printed(text, &code) ||
            wifi_code_is_whole(text);
+}
+
+bool scan_may_begin(const char *text)
+{
+    static const char *const beginnings[] = {"HTTP://", "HTTPS://", "YZB-", "YZC-",
+                                             "YZH ",    "YZT-",     "WIFI:"};
+    bool may = text[0] == ']';
+    for (size_t i = 0; !may && i < sizeof beginnings / sizeof beginnings[0]; i++) {
+        size_t len = strnlen(text, strlen(beginnings[i]));
+        may = len > 0 && strncasecmp(text, beginnings[i], len) == 0;
+    }
+    return may;
 }
 
 /* Somebody tries the scanner: what came is told, and leads nowhere. */

@@ -22,6 +22,8 @@ bool scan_take(struct app *app, const char *text, struct effects *effects);
 /* Whether the text is one of ours from its first character to its last. An enrolment code that has
  * lost its end counts too, so that it is refused in words. */
 bool scan_is_whole(const char *text);
+/* Returns whether more characters could make the text a link or one of our codes. */
+bool scan_may_begin(const char *text);
 /* Something was scanned that is none of these; false: nobody is told here. */
 bool scan_take_unknown(struct app *app, const char *text);
 
