@@ -345,14 +345,14 @@ static void test_the_slip_of_a_note_is_headed_by_its_topic(struct world *world)
         touch(world, "form.next");
         touch(world, topics[i][0]);
         touch(world, "field.how-urgent.usual form.next contact.none");
-        CHECK(shows(world, "最晚") && !shows(world, "内联系"));
+        CHECK(shows(world, "开始跟进") && !shows(world, "内联系"));
         touch(world, "submit");
         CHECK(submission_slip(&world->app, &arena, &slip));
         CHECK_STR(slip.title, topics[i][1]);
         CHECK(shows(world, topics[i][1]) && !shows(world, "记一笔"));
         /* The note has no phone number, so no call is promised. */
         CHECK(!shows(world, "内联系"));
-        CHECK_STR(slip.when.label, "最晚");
+        CHECK_STR(slip.when.label, "工作人员开始跟进");
     }
 }
 

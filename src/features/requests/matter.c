@@ -447,9 +447,7 @@ static void put_filing(const struct reading *r, struct query *request,
                 !work_order_is_binding(r->store, r->ticket)
             ? promised_read(of, query_text(request, URGENCY), query_text(row, 2), &arena)
             : NULL;
-    if (urgency != nullptr && urgency->days_after_contact > 0 && query_int(row, 3) != 0) {
-        urgency = nullptr;
-    }
+    urgency = promise_words_fit_number(urgency, query_int(row, 3) == 0, &arena);
     const struct station *station = catalogue_find_station(catalogue, query_text(request, STATION));
     instant filed_at = query_int(request, FILED_AT);
     put_text(out, "promise", promise_words_say(station, urgency, filed_at, LANG_ZH, &arena));

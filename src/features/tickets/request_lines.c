@@ -151,11 +151,12 @@ static bool may_be_kept_by_reply(const struct ticket_builder *b, const struct ur
  * which may have been with a merged neighbour. */
 static const char *say_promise(const struct ticket_builder *b)
 {
-    const struct urgency *urgency = find_urgency(b);
+    const struct urgency *urgency =
+        promise_words_fit_number(find_urgency(b), !b->view->lacks_number, b->arena);
     if (!b->shows_programme || b->limit.is_replaced || b->limit.is_contacted ||
         promise_words_ask_to_ring(urgency) || may_be_kept_by_reply(b, urgency) ||
         (urgency != nullptr && urgency->days_after_contact > 0 &&
-         (b->view->lacks_number || has_event(b->view, OP_MERGE, 0)))) {
+         has_event(b->view, OP_MERGE, 0))) {
         return nullptr;
     }
     const char *words =

@@ -149,11 +149,14 @@ const char *answers_due_words(const struct canvas *canvas, const struct request_
     return foretell(canvas, draft_urgency(&canvas->app->visit.draft, kind), kind);
 }
 
-const char *urgency_due_label(const struct canvas *canvas, const struct urgency *urgency)
+const char *urgency_due_label(const struct canvas *canvas, const struct urgency *urgency,
+                              bool has_number)
 {
-    return promise_words_ask_to_ring(urgency)
-               ? T(canvas, MSG_RESULT_DUE)
-               : promise_say(canvas->app, urgency, canvas->lang, canvas->arena);
+    const char *promise =
+        promise_say(canvas->app, promise_words_fit_number(urgency, has_number, canvas->arena),
+                    canvas->lang, canvas->arena);
+    return promise[0] != '\0' && !promise_words_ask_to_ring(urgency) ? promise
+                                                                     : T(canvas, MSG_RESULT_DUE);
 }
 
 struct banner answers_promise(const struct canvas *canvas, const struct request_kind *kind)

@@ -32,8 +32,10 @@ const struct contact_policy *draft_policy(const struct app *app);
 const char *urgency_due_words(const struct canvas *canvas, const struct urgency *urgency);
 /* The same by the answers of the draft. */
 const char *answers_due_words(const struct canvas *canvas, const struct request_kind *kind);
-/* Returns the label of that time. */
-const char *urgency_due_label(const struct canvas *canvas, const struct urgency *urgency);
+/* Returns the label of that time, for a visitor with or without a phone number. The urgency may be
+ * NULL. */
+const char *urgency_due_label(const struct canvas *canvas, const struct urgency *urgency,
+                              bool has_number);
 /* What happens by when, by the answers so far; or that nobody would learn of it. */
 struct banner answers_promise(const struct canvas *canvas, const struct request_kind *kind);
 void answers_send(struct app *app, struct effects *effects);

@@ -73,8 +73,6 @@ const char *desk_phone_say(const struct canvas *canvas, struct desk_phone phone,
 const char *slip_phone_words(const struct canvas *canvas);
 /* What has to be done at once, by what was answered. */
 struct banner warning_banner(const struct canvas *canvas, const struct draft_warning *warning);
-/* What a request's due time is for; known words where content has none. */
-const char *due_words(const struct canvas *canvas, const char *request, const char *urgency);
 /* A place on a slip: who reads no Chinese has it in both languages, to show it to somebody. */
 const char *slip_place_words(struct arena *arena, enum lang lang, struct text place);
 /* At a slip's foot; NULL while nobody knows the time. */

@@ -14,7 +14,6 @@
 #include "base/str.h"
 #include "core/content/catalogue/building.h"
 #include "core/content/catalogue/notices.h"
-#include "core/content/catalogue/promise_words.h"
 #include "features/requests/answers.h"
 #include "kiosk/app/promise.h"
 #include "kiosk/app/slip_state.h"
@@ -163,15 +162,6 @@ const char *slip_phone_words(const struct canvas *canvas)
 struct banner warning_banner(const struct canvas *canvas, const struct draft_warning *warning)
 {
     return (struct banner){TONE_RED, "alert", canvas_text(canvas, warning->option->warning), NULL};
-}
-
-const char *due_words(const struct canvas *canvas, const char *request, const char *urgency)
-{
-    const struct urgency *promised =
-        catalogue_promise(canvas->app->setup.catalogue, request, urgency);
-    const char *promise = promise_say(canvas->app, promised, canvas->lang, canvas->arena);
-    return promise[0] != '\0' && !promise_words_ask_to_ring(promised) ? promise
-                                                                      : T(canvas, MSG_RESULT_DUE);
 }
 
 struct button print_page_button(const struct canvas *canvas, const char *id, enum msg label)

@@ -237,7 +237,7 @@ static void put_personal(const struct draft *draft, const struct request_kind *k
                          struct buf *out)
 {
     const struct draft_contact *contact = &draft->contact;
-    bool has_phone = contact->choice == PHONE_CHOICE_GIVEN || draft->card.is_used;
+    bool has_phone = draft_has_phone(draft);
     bool has_fields = kind && has_sealed(draft, kind);
     char children[DRAFT_CHILDREN_SIZE] = "";
     const char *name = contact->name;

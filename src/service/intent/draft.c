@@ -138,6 +138,11 @@ bool draft_has_sealed(const struct draft *draft, const struct request_kind *kind
     return false;
 }
 
+bool draft_has_phone(const struct draft *draft)
+{
+    return draft->contact.choice == PHONE_CHOICE_GIVEN || draft->card.is_used;
+}
+
 bool draft_has_addition(const struct draft *draft)
 {
     const char *text = draft->addition.text;

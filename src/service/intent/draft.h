@@ -209,6 +209,8 @@ bool draft_is_missing(const struct draft *draft, const struct request_kind *kind
 /* Whether an answer is there that is sealed, and so needs a consent. */
 bool draft_has_sealed(const struct draft *draft, const struct request_kind *kind);
 bool draft_has_addition(const struct draft *draft);
+/* Returns whether the visitor has given a phone number, herself or by her card. */
+bool draft_has_phone(const struct draft *draft);
 /* NULL: none is chosen of this option. */
 const struct option *draft_detail(const struct draft_answer *answer, const struct field *field,
                                   size_t option);

@@ -40,6 +40,7 @@ class Week(test_work_orders.Centre):
         self.assertRegex(link, "#print$")
         slip = link.partition("#")[0]
         self.assertNotIn("内联系", plain(expect(self.zhao.get(slip), "<h1>查询码和小票")))
+        self.assertIn("工作人员开始跟进", plain(self.zhao.get(slip)))
         ticket = self.hub.rows("SELECT ticket FROM request")[0]["ticket"]
         self.assertRegex(plain(self.correct_phone(ticket, PHONE)), "1 个工作日内联系.*138 0037 6021")
         self.assertIn("内联系", plain(self.zhao.get(slip)))

@@ -109,3 +109,18 @@ bool promise_words_ask_to_ring(const struct urgency *urgency)
              * minutes. */
             urgency->is_danger);
 }
+
+const struct urgency *promise_words_fit_number(const struct urgency *urgency, bool has_number,
+                                               struct arena *arena)
+{
+    if (has_number || urgency == nullptr || urgency->days_after_contact == 0 ||
+        promise_words_ask_to_ring(urgency)) {
+        return urgency;
+    }
+    struct urgency *fitted = arena_alloc(arena, sizeof *fitted);
+    *fitted = *urgency;
+    fitted->promise = promise_words_make((struct text){text_get(LANG_ZH, MSG_HOURS_FOLLOW_UP),
+                                                       text_get(LANG_EN, MSG_HOURS_FOLLOW_UP)},
+                                         arena);
+    return fitted;
+}

@@ -22,6 +22,12 @@ const char *promise_words_fit(const struct station *station, const char *text, i
  * may be NULL. */
 bool promise_words_ask_to_ring(const struct urgency *urgency);
 
+/* Returns the urgency as it is promised to a resident with or without a phone number. Nobody can be
+ * rung without one, so a promise of contact then says only that staff will follow up. The urgency
+ * may be NULL. */
+const struct urgency *promise_words_fit_number(const struct urgency *urgency, bool has_number,
+                                               struct arena *arena);
+
 const struct promise_words *promise_words_make(struct text written, struct arena *arena);
 bool promise_words_equal(const struct urgency *a, const struct urgency *b);
 

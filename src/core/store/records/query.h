@@ -99,7 +99,7 @@ struct ticket_view {
     instant first_due_at;                 /* by which it is on time or late; 0: it is neither */
     instant due_at, closed_at;
     instant came_at;                   /* when staff first came, if that was the promise */
-    bool lacks_number;                 /* Staff have noted the request without a phone number. */
+    bool lacks_number;                 /* The request has no phone number. */
     instant waits_since;               /* while it is untaken */
     instant agreed_at, agreed_until;   /* when somebody comes; else 0 */
     char door_word[TICKET_WORDS_SIZE]; /* what they say then, for who holds the slip; or "" */

@@ -195,7 +195,7 @@ static void put_way(const struct canvas *canvas, struct column *column,
     const char *due = answers_due_words(canvas, kind);
     if (due && has_answer && urgency != &kind->urgencies[kind->urgencies_len - 1]) {
         facts[n++] = (struct fact){
-            .icon = "clock", .label = urgency_due_label(canvas, urgency), .value = due};
+            .icon = "clock", .label = urgency_due_label(canvas, urgency, true), .value = due};
     }
     if (n > 0) {
         column_facts_if_room(column, FACTS_BESIDE, facts, n);

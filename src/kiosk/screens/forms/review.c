@@ -207,13 +207,7 @@ static void add_request(const struct canvas *canvas, struct lines *lines,
     const struct urgency *urgency = draft_urgency(&canvas->app->visit.draft, kind);
     const char *due = answers_due_words(canvas, kind);
     if (due && !kind->wording.is_untimed) {
-        /* As on the result (result_label_due), staff promise no call without a number. */
-        bool is_helped = clerk_is_in(&visit->staff.clerk) || visit->helper[0] != '\0';
-        bool lacks_number = is_helped && !visit->draft.card.is_used &&
-                            visit->draft.contact.choice != PHONE_CHOICE_GIVEN;
-        const char *label = lacks_number && urgency->days_after_contact > 0
-                                ? T(canvas, MSG_RESULT_DUE)
-                                : urgency_due_label(canvas, urgency);
+        const char *label = urgency_due_label(canvas, urgency, draft_has_phone(&visit->draft));
         add_line(canvas, lines, "clock", label, due, EDIT_NONE);
     }
 }
@@ -461,9 +455,8 @@ static void put_after(const struct canvas *canvas, struct column *column,
                       const struct request_kind *kind)
 {
     const struct app *app = canvas->app;
-    bool is_called = app->visit.draft.card.is_used ||
-                     app->visit.draft.contact.choice == PHONE_CHOICE_GIVEN ||
-                     app->visit.draft.contact.way == NOTIFY_NEIGHBOUR;
+    bool is_called =
+        draft_has_phone(&app->visit.draft) || app->visit.draft.contact.way == NOTIFY_NEIGHBOUR;
     enum msg queue = is_called ? MSG_RESULT_WAITING_HINT : MSG_CONTACT_NONE_HINT;
     enum msg next = mark_of(app) == SESSION_WAITING ? queue
                     : mark_of(app) == SESSION_NOTED ? MSG_RESULT_PROVISIONAL_HINT

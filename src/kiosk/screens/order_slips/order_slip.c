@@ -267,8 +267,10 @@ static void put_ticket(const struct canvas *canvas, const struct lookup_ticket *
             comes_at != 0 ? moment_words(canvas, comes_at)
                           : text_day(canvas->arena, canvas->lang, ticket->view.starts_at)};
     } else if (is_new && ticket->view.due_at != 0) {
+        const struct urgency *urgency = catalogue_promise(
+            canvas->app->setup.catalogue, ticket->view.programme, ticket->view.urgency);
         out->when = (struct slip_field){
-            due_words(canvas, ticket->view.programme, ticket->view.urgency),
+            urgency_due_label(canvas, urgency, !ticket->view.lacks_number),
             TF(canvas, MSG_DAY_BEFORE, moment_words(canvas, ticket->view.due_at))};
     }
 }

@@ -1,9 +1,9 @@
 #include "kiosk/screens/tickets/result_words.h"
 
 #include "core/i18n/msg/bookings.h"
-#include "core/i18n/msg/results.h"
 #include "core/i18n/msg/tickets.h"
 #include "kiosk/app/promise.h"
+#include "kiosk/layout/answers.h"
 #include "kiosk/screens/screens.h"
 #include "kiosk/screens/tickets/ticket_asked.h"
 
@@ -58,19 +58,12 @@ const char *result_name_subject(const struct canvas *canvas)
     return text_join(canvas->arena, canvas->lang, parts, parts[1] != nullptr ? 2 : 1);
 }
 
-bool result_lacks_number(const struct submission *submission)
-{
-    return submission->intent.helper[0] != '\0' && !submission->has_phone;
-}
-
 const char *result_label_due(const struct canvas *canvas)
 {
     const struct submission *submission = &canvas->app->visit.submission;
     const char *request = submission->intent.file.request, *id = submission->intent.file.urgency;
     const struct urgency *urgency = catalogue_promise(canvas->app->setup.catalogue, request, id);
-    return urgency != nullptr && urgency->days_after_contact > 0 && result_lacks_number(submission)
-               ? T(canvas, MSG_RESULT_DUE)
-               : due_words(canvas, request, id);
+    return urgency_due_label(canvas, urgency, submission->has_phone);
 }
 
 const struct request_wording *result_find_wording(const struct app *app)

@@ -10,10 +10,7 @@
 const char *result_name_subject(const struct canvas *canvas);
 /* The heading of the ticket's slip. */
 const char *result_name_ticket(const struct canvas *canvas);
-/* Returns whether staff have just filed a request for somebody without a phone number. */
-bool result_lacks_number(const struct submission *submission);
-/* Returns the label of the submitted request's due time. It promises no call to somebody for whom
- * staff gave no number. */
+/* Returns the label of the submitted request's due time. */
 const char *result_label_due(const struct canvas *canvas);
 const struct request_wording *result_find_wording(const struct app *app);
 /* Returns the sentence in which the submitted request's form says what happens next, or NULL if it

@@ -45,7 +45,7 @@ static const struct ticket_reading *read_for_slip(const struct canvas *canvas,
     struct ticket_view view = {.is_request = submission->intent.kind != OP_BOOK,
                                .created_at = submission->answered_at,
                                .due_at = submission->answer.verdict.due_at,
-                               .lacks_number = result_lacks_number(submission)};
+                               .lacks_number = !submission->has_phone};
     str_copy(view.programme, sizeof view.programme, programme);
     if (view.is_request) {
         str_copy(view.urgency, sizeof view.urgency, submission->intent.file.urgency);
