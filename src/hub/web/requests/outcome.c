@@ -3,10 +3,12 @@
 
 #include "base/str.h"
 #include "core/i18n/msg/counter.h"
+#include "core/i18n/msg/hours.h"
 #include "core/i18n/msg/intake.h"
 #include "core/i18n/msg/jobs.h"
 #include "core/i18n/msg/neighbours.h"
 #include "core/i18n/msg/requests.h"
+#include "core/i18n/msg/results.h"
 #include "core/i18n/msg/staff.h"
 #include "core/i18n/msg/work_orders.h"
 #include "features/requests/agreed.h"
@@ -47,10 +49,16 @@ static void put_read_out(const struct request_view *view)
     html_write(html, "<p>%s</p><dl class=\"facts across\">", html_say(html, MSG_READ_OUT_TITLE));
     request_put_fact(html, MSG_READ_OUT_CODE, short_code_show(html->arena, code));
     const bool lacks_phone = view->person != nullptr && row_text(view->person, "phone")[0] == '\0';
-    request_put_fact(html,
-                     view->summary.status.role == REQUEST_ROLE_CLAIM ? MSG_WALL_DESK_ASKED
-                                                                     : MSG_STAFF_PROMISED,
-                     row_text(view->details, html->lang == LANG_EN ? "promise_en" : "promise"));
+    const bool is_claim = view->summary.status.role == REQUEST_ROLE_CLAIM;
+    const char *promise = row_text(view->details, html->lang == LANG_EN ? "promise_en" : "promise");
+    request_put_fact(html, is_claim ? MSG_WALL_DESK_ASKED : MSG_STAFF_PROMISED, promise);
+    /* The promise of a follow-up names no time itself. */
+    if (lacks_phone && !is_claim && promise[0] != '\0' && view->summary.due_at != 0) {
+        request_put_fact(
+            html, MSG_RESULT_DUE,
+            html_say(html, MSG_DAY_BEFORE,
+                     text_moment(html->arena, html->lang, view->summary.due_at, html->now)));
+    }
     request_put_fact(html, MSG_REQUESTS_WHAT, view->summary.what);
     html_write(html,
                "</dl><p class=\"line\"><a href=\"" COUNTER_ROOT "/slip/%s#print\">%s</a>"
