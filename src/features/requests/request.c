@@ -169,6 +169,8 @@ static void file_effect(struct application *a)
         work_order_write(a);
         sighting_filed(a);
         concern_filed(a);
+    } else if (a->envelope == NULL || !a->envelope->has_contact) {
+        no_number_note(a->store, a->body.ticket, true);
     }
 }
 
@@ -582,7 +584,9 @@ static bool put_request(struct store *store, const struct hub_keys *keys, const 
     if (!is_discreet && !is_ordered && query_text(query, 12)[0] != '\0') {
         put_text(out, "promised", query_text(query, 12));
     }
-    buf_puts(out, query_int(query, 17) != 0 ? ",\"lacks_number\":1" : "");
+    bool lacks_number =
+        is_hub(store) ? query_int(query, 17) != 0 : no_number_is_noted(store, ticket);
+    buf_puts(out, lacks_number ? ",\"lacks_number\":1" : "");
     put_int(out, "closed_at", query_int(query, 6));
     if (query_int(query, 14) != 0) {
         put_int(out, "came_at", query_int(query, 14));
@@ -658,6 +662,7 @@ static void merge_request(struct store *store, const char *ticket, const struct 
         db_run(store->db, "UPDATE request SET role = ?2 WHERE ticket = ?1 AND ?2 NOT IN('', role)",
                "ss", ticket, row_text(body, "role"));
         agreed_merge(store, ticket, body);
+        no_number_note(store, ticket, row_int(body, "lacks_number") != 0);
         forget_copy(store, ticket);
     }
 }
@@ -694,6 +699,7 @@ static void forget_requests(struct store *store, instant before)
     db_run(store->db, "DELETE FROM desk_copy WHERE op IN " OLD_OPS, "i", before);
     db_run(store->db, "DELETE FROM request WHERE closed_at < ?1 AND op IN " OLD_OPS, "i", before);
     db_run(store->db, "DELETE FROM request_promise WHERE op NOT IN (SELECT op FROM request)", "");
+    no_number_forget(store);
     db_run(store->db,
            "DELETE FROM ticket WHERE kind = 'request' AND op IN " OLD_OPS
            " AND op NOT IN (SELECT op FROM request)",

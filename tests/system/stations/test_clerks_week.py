@@ -9,7 +9,8 @@ import stations
 from hub.public.report.test_report import scan
 from pages import PageTest
 from plain_client import Client
-from system.stations import test_programmes, test_work_orders
+from stage import wait_until
+from system.stations import test_events, test_programmes, test_work_orders
 from system.stations.test_work_orders import PHONE, at, order, plain
 from system.upgrade.users import expect, read_form, submit, text
 
@@ -36,6 +37,7 @@ class Week(test_work_orders.Centre):
     def test_a_resident_without_a_phone_gives_one_later(self):
         page = self.send_note(self.zhao, "井盖松了", {"phone": "", "f.name": "孙德福", "take": "1"})
         self.assertNotIn("内联系", plain(expect(page, "请念给对方听")))
+        self.assertRegex(plain(page), r"开始跟进\s*最晚\s*明天[^前]*\d:\d\d 前")
         link, = re.findall(r'href="([^"]+)">打印小票', text(page))
         self.assertRegex(link, "#print$")
         slip = link.partition("#")[0]
@@ -128,6 +130,36 @@ class Week(test_work_orders.Centre):
         resident.send("POST", path, urllib.parse.urlencode({**values, "words": "是二楼的灯"}))
         jobs = text(officer.get("/counter")).partition('id="jobs"')[2].partition('id="waiting"')[0]
         self.assertRegex(jobs, tickets[-1] + ".*有补充")
+
+
+class AtTheKiosk(test_events.EventTest):
+    def note(self, *contact):
+        """Notes a repair at the kiosk, and returns the code of its slip."""
+        kiosk = self.kiosk
+        printed = len(kiosk.slips())
+        self.sign_in(kiosk, self.own.badge, self.own.pin)
+        kiosk.tap("staff.jot")
+        kiosk.type("LAMP")
+        for step in ("form.next", "field.topic.repair", "field.how-urgent.usual", "form.next",
+                     *contact, "submit"):
+            (kiosk.type if step.isdigit() else kiosk.tap)(step)
+        wait_until(lambda: len(kiosk.slips()) > printed, "the slip")
+        kiosk.end_visit()
+        return kiosk.slips()[-1].qr_texts()[0]
+
+    def test_an_offline_kiosk_knows_who_can_be_rung(self):
+        self.begin(stations.CENTRE)
+        self.kiosk = self.own.start_kiosk()
+        promises = {self.note(PHONE, "contact.next"): "1 个工作日内联系",
+                    self.note("contact.none"): "工作人员开始跟进"}
+        self.kiosk.wait_handed_over()
+        self.hub.stop()
+        self.kiosk.wait(lambda tree: tree.link["state"] == "offline", "offline")
+        for code, promise in promises.items():
+            self.kiosk.scan_until(code, lambda tree: tree.screen == "ticket")
+            self.assertIn(promise, self.kiosk.settled().text())
+            self.kiosk.end_visit()
+        self.hub.start()
 
 
 class InBrowser(PageTest, test_programmes.StationTest):
