@@ -282,7 +282,8 @@ class Kiosk:
                      *(["--station", self.station] if self.station else []),
                      "--size", "%dx%d" % self.display.size, "--printer", self.printer,
                      "--inspect", self.socket_path]
-        if self.stays_home and _can_stay_home(self.stage.programs):
+        # A program inside another system cannot be read from here, and is never an older one.
+        if self.stays_home and (self.inside or _can_stay_home(self.stage.programs)):
             arguments += ["--when-unused", "home"]
         if self.hub is not None:
             arguments += ["--hub", self.hub.url]
