@@ -224,6 +224,12 @@ class Hub:
     def enrol(self, station="demo"):
         return self.ctl("enroll", "--station", station).strip()
 
+    def wake(self):
+        """Makes the hub see the new time. A hub that keeps the database locked is awake already."""
+        told = self.ctl("enroll", "--station", "demo", check=False)
+        if told.returncode != 0 and "in use by another program" not in told.stderr:
+            raise AssertionError("the hub was not woken\n" + told.stderr)
+
     def rows(self, sql, *values):
         """Rows as dictionaries, from a reader of our own."""
         return database.rows(self.db, sql, values)

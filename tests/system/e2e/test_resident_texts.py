@@ -68,7 +68,7 @@ class ResidentTextsTest(MemberTest):
 
         def has_failed():
             self.stage.clocks.pass_s(200)
-            self.hub.enrol()  # This command wakes the hub, so that it sees the new time.
+            self.hub.wake()
             return self.hub.rows("SELECT 1 FROM told WHERE result = 'undelivered'")
         wait_until(has_failed, "the carrier's report")
         self.kiosk.start().wait_online()

@@ -78,7 +78,7 @@ class AdditionsTest(KeptTest):
     def go_to(self, moment):
         clocks = self.stage.clocks
         clocks.pass_s(clocks.seconds_until(datetime.datetime.fromisoformat(moment + "+08:00")))
-        self.hub.enrol()  # This command wakes the hub, which then sees the new time.
+        self.hub.wake()
         self.manager = sign_in(self.hub, *FACTS["manager"])
 
     def has_alert(self, elder):

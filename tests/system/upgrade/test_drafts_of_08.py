@@ -49,7 +49,7 @@ class DraftsTest(KeptTest):
         self.assertEqual(hub.rows("SELECT * FROM draft"), recorded)
         self.assertEqual(read_content(hub)[PAGE], before[PAGE])
         self.stage.clocks.pass_s(self.stage.clocks.seconds_until(DAY) + 9 * 3600)
-        hub.enrol()  # This command wakes the hub, which then sees the new time.
+        hub.wake()
         wait_until(lambda: read_content(hub)[PAGE].get("line") == "还没想好", "the draft's day")
         self.assertEqual([read_content(hub)[CLASS][key] for key in ("where", "bring", "starts")],
                          ["东屋", "纸笔", "15:30"])

@@ -136,7 +136,7 @@ class PlannedTest(KeptTest):
         self.assertEqual(read_hours(), {("8:30-17:30", "15:00")})
         day = datetime.datetime.fromisoformat(FACTS["later"][0]["planned_day"] + "T09:00+08:00")
         self.stage.clocks.pass_s(self.stage.clocks.seconds_until(day))
-        self.hub.enrol()  # This command wakes the hub, which then sees the new time.
+        self.hub.wake()
         wait_until(lambda: read_hours() == {("10:00-16:00", "15:30")}, "the planned hours")
 
     def promised_times_are_kept(self):
